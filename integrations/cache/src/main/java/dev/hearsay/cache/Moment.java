@@ -43,6 +43,11 @@ public final class Moment {
         return caches == other;
     }
 
+    /** Returns the other moment if there is one, and it is earlier. Otherwise returns this one. */
+    public Moment orEarlier(@Nullable Moment other) {
+        return other != null && other.mark < mark ? other : this;
+    }
+
     /** Begins a transaction that may read what the source had at this moment. A read-only one shares its loads at once. */
     public CacheTransaction beginTransaction(boolean readOnly) {
         return caches.beginTransaction(mark, readOnly);

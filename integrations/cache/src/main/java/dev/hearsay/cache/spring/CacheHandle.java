@@ -6,7 +6,6 @@ import dev.hearsay.cache.ClusterCaches;
 import dev.hearsay.cache.Moment;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,16 +19,17 @@ import org.springframework.cache.support.AbstractValueAdaptingCache;
  * transactions have ended.
  */
 final class CacheHandle extends AbstractValueAdaptingCache {
-    private record Miss(Object key, Consumer<Object> fill) {}
+    /** @param fill null if the application has made the look-up */
+    private record Miss(Object key, Moment moment, @Nullable Consumer<Object> fill) {}
 
     private final String name;
     private final ClusterCaches caches;
     private final ClusterCache<Object, Object> cache;
-    private final @Nullable ConfirmationWait confirmation;
+    private final HearsayCacheManager manager;
     private final @Nullable Object writer = CachedCall.writer();
 
-    /** Whether it is certain that the application has asked for this handle, and not an annotation. */
-    private final boolean direct;
+    /** The call in which this handle was opened. */
+    private @Nullable CachedCall call;
 
     private volatile boolean used;
     private volatile @Nullable Miss miss;
@@ -51,25 +51,22 @@ final class CacheHandle extends AbstractValueAdaptingCache {
     /** Whether that eviction came before the end of a transaction, as with {@code beforeInvocation}. */
     private volatile boolean evictedEarly;
 
-    /** @param followsCalls whether {@link CachedCall} surrounds the annotations */
-    static CacheHandle open(
-            String name, ClusterCaches caches, @Nullable ConfirmationWait confirmation, boolean followsCalls) {
-        CacheHandle handle = new CacheHandle(name, caches, confirmation, followsCalls);
-        if (CachedCall.add(handle)) {
-            handle.called = Moment.now(caches);
-            handle.transactional = Transactions.canWrite(caches) ? Thread.currentThread() : null;
+    static CacheHandle open(String name, HearsayCacheManager manager) {
+        CacheHandle handle = new CacheHandle(name, manager);
+        handle.call = CachedCall.add(handle);
+        if (handle.call != null) {
+            handle.called = Moment.now(handle.caches);
+            handle.transactional = Transactions.canWrite(handle.caches) ? Thread.currentThread() : null;
         }
         return handle;
     }
 
-    private CacheHandle(
-            String name, ClusterCaches caches, @Nullable ConfirmationWait confirmation, boolean followsCalls) {
+    private CacheHandle(String name, HearsayCacheManager manager) {
         super(true);
-        this.direct = followsCalls && writer == null;
         this.name = name;
-        this.caches = caches;
+        this.manager = manager;
+        this.caches = manager.caches();
         this.cache = caches.cache(name);
-        this.confirmation = confirmation;
     }
 
     @Override
@@ -88,10 +85,15 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         Object stored = view.getIfPresent(key);
         boolean first = !used;
         use(null);
-        if (first && stored == null) {
-            // The application's own value need not come from the session's rows.
-            ClusterCache<Object, Object> filled = direct ? Transactions.ignoringSession(caches, name) : forLoads(view);
-            miss = new Miss(key, filled.beginLoad(key));
+        if (stored == null) {
+            Moment now = Moment.now(caches);
+            boolean fills = first && OwnMisses.isLookUpOfAnnotation();
+            if (first) {
+                miss = new Miss(key, now, fills ? forLoads(view).beginLoad(key) : null);
+            }
+            if (!fills) {
+                manager.ownMisses().add(name, key, now);
+            }
         }
         return stored;
     }
@@ -132,18 +134,37 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         Outcome ended = since == null ? Outcome.NONE : outcome;
         use(same -> same.invalidate(key));
         called = null;
-        if (before != null && before.key().equals(key)) {
+        Miss missed = before != null && before.key().equals(key) ? before : null;
+        if (missed != null && missed.fill() != null) {
             if (!ended.mayHaveRolledBack()) {
-                before.fill().accept(toStoreValue(value));
+                missed.fill().accept(toStoreValue(value));
             }
             return;
         }
-        if (since == null) {
-            forWrites().put(key, toStoreValue(value));
+        // The handle knows of its own miss even if a future has completed on another thread.
+        Moment onThread = manager.ownMisses().take(name, key);
+        Moment read = missed == null ? onThread : missed.moment();
+        if (missed != null || (read != null && since == null)) {
+            manager.ownMisses().onPutAfterMiss(name);
+        }
+        if (since != null) {
+            putResult(key, toStoreValue(value), since.orEarlier(read), ended);
+        } else if (read != null) {
+            putAfterMiss(key, toStoreValue(value), read);
         } else {
-            putResult(key, toStoreValue(value), since, ended);
+            forWrites().put(key, toStoreValue(value));
         }
         confirm();
+    }
+
+    private void putAfterMiss(Object key, Object stored, Moment missed) {
+        // The transaction's own evictions are no race. It may have read from a snapshot, which is as old as its begin.
+        Object own = new Object();
+        if (Transactions.afterCommit(caches, begun -> begun.put(name, key, stored, own))) {
+            Moment.writingAs(own, forWrites()).put(key, stored);
+        } else {
+            missed.put(name, key, stored);
+        }
     }
 
     /** Puts what an annotated method has returned. */
@@ -153,7 +174,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         Moment since = opened != null && HibernateSessions.holdRows() ? opened : call;
         boolean outside = Transactions.current(caches) == null;
         // A future's result may arrive outside the caller's transaction, which can still roll back.
-        if (ended.mayHaveRolledBack() || (outside && transactional != null) || !Transactions.canTrustReads(caches)) {
+        if (ended.mayHaveRolledBack() || (outside && transactional != null) || !canTrustReads()) {
             view().invalidate(key);
         } else if (outside) {
             // The call's own writes are no race, unless its result may be older: from a session, or before a commit's
@@ -172,6 +193,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
 
     @Override
     public void evict(Object key) {
+        manager.ownMisses().take(name, key);
         remove(same -> same.invalidate(key));
     }
 
@@ -198,9 +220,18 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         }
     }
 
-    /** Returns whether the caller of the annotated method has a transaction that can write. */
+    /** Returns whether this thread had a transaction that can write when it opened the handle. */
     boolean isInTransaction() {
         return transactional != null;
+    }
+
+    /** Runs the action if this thread has a transaction that can write, and that may have committed. */
+    void afterCallersCommit(Runnable action) {
+        Transactions.atEnd(caches, ended -> {
+            if (ended.mayHaveCommitted()) {
+                action.run();
+            }
+        });
     }
 
     void onTransactionEnded(Outcome next) {
@@ -213,7 +244,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
             evictAgain(outcome);
         }
         if (transactional != null && !usedInTransaction) {
-            Transactions.atEnd(caches, (ended, transaction) -> evictAgain(ended));
+            Transactions.atEnd(caches, this::evictAgain);
         }
     }
 
@@ -227,15 +258,9 @@ final class CacheHandle extends AbstractValueAdaptingCache {
      * Makes up for a write that Spring has skipped: after the transactions within the call, and after the caller's.
      *
      * @param within the outcome of the former, and {@code NONE} if they do not count
-     * @param counts tells by its outcome and name whether the caller's transaction counts
      */
-    void evictSkipped(
-            Consumer<ClusterCache<Object, Object>> write, Outcome within, BiPredicate<Outcome, String> counts) {
-        Transactions.atEnd(caches, (ended, transaction) -> {
-            if (counts.test(ended, transaction)) {
-                evictUnlessRolledBack(ended, write);
-            }
-        });
+    void evictSkipped(Consumer<ClusterCache<Object, Object>> write, Outcome within) {
+        Transactions.atEnd(caches, ended -> evictUnlessRolledBack(ended, write));
         if (evictUnlessRolledBack(within, write) || Transactions.canWrite(caches)) {
             confirm();
         }
@@ -270,12 +295,21 @@ final class CacheHandle extends AbstractValueAdaptingCache {
     }
 
     private ClusterCache<Object, Object> forLoads(ClusterCache<Object, Object> view) {
-        return Moment.keepingLoadsIf(() -> Transactions.canTrustReads(caches), view);
+        return Moment.keepingLoadsIf(this::canTrustReads, view);
+    }
+
+    private boolean canTrustReads() {
+        return Transactions.canTrustReads(caches, manager.allowsUncheckedJpa());
     }
 
     private void confirm() {
-        if (confirmation != null) {
-            Transactions.onceAfterCommit(confirmation);
+        ConfirmationWait confirmation = manager.confirmation();
+        CachedCall opener = call;
+        if (confirmation == null || Transactions.onceAfterCommit(confirmation)) {
+            return;
+        }
+        if (opener == null || !opener.takesOver(confirmation)) {
+            confirmation.run();
         }
     }
 

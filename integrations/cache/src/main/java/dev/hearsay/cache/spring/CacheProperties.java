@@ -9,8 +9,6 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -29,11 +27,11 @@ record CacheProperties(
         @DefaultValue Map<String, String> specs,
         @DurationUnit(ChronoUnit.SECONDS) @Nullable Duration maxStaleness,
         @DurationUnit(ChronoUnit.SECONDS) @Nullable Duration giveUpAfter,
-        @DefaultValue("false") boolean confirm,
+        @DefaultValue("true") boolean confirm,
+        @DefaultValue("false") boolean allowUncheckedJpa,
 
         @DefaultValue("1s") @DurationUnit(ChronoUnit.SECONDS)
         Duration confirmTimeout) {
-    private static final Logger LOG = LoggerFactory.getLogger(CacheProperties.class);
     private static final String PREFIX = "hearsay.cache.";
     private static final String BOOT_SPEC = "spring.cache.caffeine.spec";
     private static final String REDIS_EXPIRY = "spring.cache.redis.time-to-live";
@@ -87,17 +85,16 @@ record CacheProperties(
         setTime(PREFIX + "give-up-after", giveUpAfter, environment, builder::giveUpAfter);
     }
 
-    /** As documented, a bare number means seconds below 100, and otherwise milliseconds. */
+    /** A bare number means seconds. One from 100 on is refused, because 0.9.0 read it as milliseconds. */
     private static void setTime(
             String property, @Nullable Duration time, Environment environment, Consumer<Duration> setter) {
         String text = Binder.get(environment).bind(property, String.class).orElse("");
         if (time != null && time.toSeconds() >= 100 && text.strip().matches("\\+?\\d+")) {
             long number = time.toSeconds();
-            LOG.warn("{}={} is read as milliseconds. Write {}ms or {}s", property, number, number, number);
-            set(property, Duration.ofMillis(number), setter);
-        } else {
-            set(property, time, setter);
+            throw new InvalidConfigurationPropertyValueException(
+                    property, text, "needs a unit: write " + number + "ms or " + number + "s");
         }
+        set(property, time, setter);
     }
 
     private static <T> void set(String property, @Nullable T value, Consumer<T> setter) {

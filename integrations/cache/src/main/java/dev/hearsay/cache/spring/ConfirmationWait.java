@@ -2,14 +2,15 @@ package dev.hearsay.cache.spring;
 
 import dev.hearsay.cache.ClusterCaches;
 import java.time.Duration;
-import java.util.List;
+import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.util.ClassUtils;
 
 /** Waits for {@link ClusterCaches#confirm}. It never throws, because the source has already changed. Thread-safe. */
 final class ConfirmationWait implements Runnable {
@@ -19,13 +20,10 @@ final class ConfirmationWait implements Runnable {
     /** Lets the requests time out first, because their failure names the members. */
     private static final Duration MARGIN = Duration.ofMillis(100);
 
-    /** Spring calls a cache in the same way for all methods, and on any thread. Only the stack shows a reactive caller. */
-    private static final List<String> REACTIVE_PACKAGES =
-            List.of("reactor.core.", "io.netty.", "io.reactivex.", "io.smallrye.mutiny.", "kotlinx.coroutines.");
+    private static final ThreadLocal<Boolean> ON_EVENT_LOOP = ThreadLocal.withInitial(ConfirmationWait::isEventLoop);
 
     private final ClusterCaches caches;
     private final Duration timeout;
-    private final AtomicBoolean reactiveCallerLogged = new AtomicBoolean();
     private long failures;
     private long loggedNanos;
 
@@ -42,24 +40,38 @@ final class ConfirmationWait implements Runnable {
 
     @Override
     public void run() {
-        if (hasReactiveCaller()) {
-            if (!reactiveCallerLogged.getAndSet(true)) {
-                LOG.warn("Evictions in reactive code do not wait for other instances, despite hearsay.cache.confirm."
-                        + " To wait without blocking, add Mono.fromFuture(() -> cacheManager.caches().confirm())");
-            }
-            return;
-        }
         try {
-            caches.confirm(timeout).get(timeout.plus(MARGIN).toNanos(), TimeUnit.NANOSECONDS);
+            CompletableFuture<Void> confirmed = caches.confirm(timeout);
+            if (!confirmed.isDone() && ON_EVENT_LOOP.get()) {
+                onFailure("an event loop must not wait. Evict with an annotation on a method that returns a reactive"
+                        + " type, or add Mono.fromFuture(() -> cacheManager.caches().confirm())");
+            } else {
+                confirmed.get(timeout.plus(MARGIN).toNanos(), TimeUnit.NANOSECONDS);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             onFailure("the thread was interrupted");
-        } catch (TimeoutException e) {
-            onFailure("no reply within " + timeout.toMillis() + " ms");
-        } catch (ExecutionException | RuntimeException e) {
-            onFailure(
-                    String.valueOf(NestedExceptionUtils.getMostSpecificCause(e).getMessage()));
+        } catch (TimeoutException | ExecutionException | RuntimeException e) {
+            onFailure(e);
         }
+    }
+
+    /** Like {@link #run}, without blocking. The future never fails. */
+    CompletableFuture<Void> later() {
+        return CompletableFuture.completedFuture(timeout)
+                .thenCompose(caches::confirm)
+                .orTimeout(timeout.plus(MARGIN).toNanos(), TimeUnit.NANOSECONDS)
+                .exceptionally(failure -> {
+                    onFailure(failure);
+                    return null;
+                });
+    }
+
+    private void onFailure(Throwable failure) {
+        onFailure(
+                failure instanceof TimeoutException
+                        ? "no reply within " + timeout.toMillis() + " ms"
+                        : String.valueOf(NestedExceptionUtils.getMostSpecificCause(failure).getMessage()));
     }
 
     synchronized long failures() {
@@ -77,9 +89,13 @@ final class ConfirmationWait implements Runnable {
         }
     }
 
-    private static boolean hasReactiveCaller() {
-        return StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(
-                        frame -> REACTIVE_PACKAGES.stream().anyMatch(frame.getClassName()::startsWith)));
+    /** Reactor and RxJava mark their threads that must not block. Those of Netty and Kotlin show it at the bottom of their stacks. */
+    private static boolean isEventLoop() {
+        return Arrays.stream(ClassUtils.getAllInterfaces(Thread.currentThread()))
+                        .anyMatch(marker -> marker.getSimpleName().startsWith("NonBlocking"))
+                || StackWalker.getInstance()
+                        .walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                                .anyMatch(type ->
+                                        type.contains("io.netty.") || type.startsWith("kotlinx.coroutines.scheduling.")));
     }
 }

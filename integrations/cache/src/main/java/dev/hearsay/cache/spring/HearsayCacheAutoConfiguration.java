@@ -48,7 +48,7 @@ public final class HearsayCacheAutoConfiguration {
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
         HearsayCacheManager manager = properties.confirm()
                 ? HearsayCacheManager.startConfirming(builder, properties.confirmTimeout())
-                : HearsayCacheManager.start(builder);
+                : HearsayCacheManager.startUnconfirmed(builder);
         CacheProperties.names(environment).forEach(manager::getCache);
         return manager;
     }

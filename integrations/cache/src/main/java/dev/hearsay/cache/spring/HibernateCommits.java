@@ -3,6 +3,7 @@ package dev.hearsay.cache.spring;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
@@ -39,18 +40,21 @@ final class HibernateCommits {
             Class<?> listener = ClassUtils.forName("jakarta.transaction.Synchronization", loader);
             ClassUtils.forName("org.hibernate.Transaction", loader)
                     .getMethod("registerSynchronization", listener)
-                    .invoke(transaction, Proxy.newProxyInstance(loader, new Class<?>[] {listener}, listener(action)));
+                    .invoke(transaction, listener(listener, event -> {
+                        if (event.equals("beforeCompletion")) {
+                            action.run();
+                        }
+                    }));
             return true;
         } catch (ReflectiveOperationException | IllegalArgumentException otherProvider) {
             return false;
         }
     }
 
-    private static InvocationHandler listener(Runnable action) {
-        return (proxy, method, arguments) -> {
-            if (method.getName().equals("beforeCompletion")) {
-                action.run();
-            }
+    /** Returns an implementation of the interface that tells the name of each method that is called. */
+    static Object listener(Class<?> type, Consumer<String> events) {
+        InvocationHandler handler = (proxy, method, arguments) -> {
+            events.accept(method.getName());
             return switch (method.getName()) {
                 case "equals" -> proxy == Objects.requireNonNull(arguments)[0];
                 case "hashCode" -> System.identityHashCode(proxy);
@@ -58,5 +62,6 @@ final class HibernateCommits {
                 default -> null;
             };
         };
+        return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler);
     }
 }

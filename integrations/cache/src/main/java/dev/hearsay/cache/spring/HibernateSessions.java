@@ -2,6 +2,9 @@ package dev.hearsay.cache.spring;
 
 import static java.util.Objects.requireNonNull;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -17,7 +22,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Looks into the Hibernate sessions that Spring has bound to the calling thread, and never changes them. Hibernate 6's own
+ * Looks into the Hibernate sessions that Spring has bound to the calling thread, and never changes what they write. Hibernate 6's own
  * {@code isDirty} would run cascades and {@code @PreUpdate} callbacks.
  *
  * <p>It uses reflection, because Hearsay is compiled against neither JPA nor Hibernate.
@@ -29,17 +34,33 @@ final class HibernateSessions {
     /** Null without Spring's support for JPA. */
     private static final @Nullable Class<?> HOLDER = find(() -> type(HibernateCommits.HOLDER));
 
-    private static final AtomicBoolean WARNED = new AtomicBoolean();
+    /** A session may compare so many rows at first, and so many more for each miss. That keeps a batch's time linear. */
+    private static final int FIRST_ROWS = 20_000;
+
+    private static final int ROWS_PER_MISS = 20;
+
+    /** By session, how many rows it may still compare. */
+    private static final Cache<Object, AtomicLong> CREDITS =
+            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+
+    private static final AtomicBoolean READ_ONLY_LOGGED = new AtomicBoolean();
 
     private final Class<?> sessionType = type("org.hibernate.engine.spi.SharedSessionContractImplementor");
     private final Class<?> contextType = type("org.hibernate.engine.spi.PersistenceContext");
     private final Class<?> entryType = type("org.hibernate.engine.spi.EntityEntry");
     private final Class<?> persisterType = type("org.hibernate.persister.entity.EntityPersister");
 
+    private final Class<?> listenerType = type("org.hibernate.SessionEventListener");
+
     private final Method entityManager = type(HibernateCommits.HOLDER).getMethod("getEntityManager");
     private final Method delegate = type("jakarta.persistence.EntityManager").getMethod("getDelegate");
     private final Method context = sessionType.getMethod("getPersistenceContextInternal");
     private final Method readOnly = contextType.getMethod("isDefaultReadOnly");
+    private final Method setAllReadOnly = contextType.getMethod("setDefaultReadOnly", boolean.class);
+    private final Method setReadOnly = contextType.getMethod("setReadOnly", Object.class, boolean.class);
+    private final Method listen = type("org.hibernate.Session").getMethod("addEventListeners", listenerType.arrayType());
+    private final Method flushMode = type("org.hibernate.Session").getMethod("getHibernateFlushMode");
+    private final Method mutable = persisterType.getMethod("isMutable");
     private final Method rowCount = contextType.getMethod("getNumberOfManagedEntities");
     private final Method rows = contextType.getMethod("reentrantSafeEntityEntries");
     private final Method collections = contextType.getMethod("getCollectionEntries");
@@ -68,14 +89,27 @@ final class HibernateSessions {
         return ClassUtils.forName(name, HibernateSessions.class.getClassLoader());
     }
 
+    static boolean areReadable() {
+        return INSTANCE != null;
+    }
+
     static boolean holdRows() {
         return anySession(HibernateSessions::holdsRows, true);
     }
 
-    /** Takes time in proportion to the sessions' rows. Misses changes to rows that Hibernate has loaded as read-only. */
-    static boolean haveUnsavedChanges() {
-        // To assume changes would turn the cache off for every web request.
-        return anySession(HibernateSessions::hasUnsavedChanges, false);
+    /** Returns true also if a session is too large to be compared at this miss, or has rows without a copy to compare with. */
+    static boolean mayHaveUnsavedChanges(boolean trustsUnreadable) {
+        return anySession(HibernateSessions::mayHaveUnsavedChanges, !trustsUnreadable);
+    }
+
+    /** Returns whether there are rows whose changes no flush saves. Takes time in proportion to the sessions' rows. */
+    static boolean holdReadOnlyRows() {
+        return anySession((sessions, session) -> sessions.rows(session).anyMatch(sessions::isReadOnly), false);
+    }
+
+    /** Call it when a read-only transaction has begun. Spring tells its session to keep no copies, which show a change. */
+    static void keepCopies() {
+        holders().forEach(holder -> ask(holder, HibernateSessions::keepCopies, false));
     }
 
     /** Returns Spring's holders of this thread's sessions, of any JPA provider. */
@@ -109,27 +143,52 @@ final class HibernateSessions {
                 return test.test(INSTANCE, session);
             }
         }
-        if (!WARNED.getAndSet(true)) {
-            LoggerFactory.getLogger(HibernateSessions.class)
-                    .warn(
-                            "The cache can look for unsaved changes only in the sessions of Hibernate 6 and 7, and cannot read this JPA session."
-                                    + " A row that is changed but never saved can end up in the cache, so change a copy instead");
-        }
         return ifUnreadable;
+    }
+
+    /** Returns whether the session kept none before. */
+    private boolean keepCopies(Object session) {
+        Object held = get(context, session);
+        if (!(boolean) get(readOnly, held) || holdsRows(session)) {
+            return false;
+        }
+        Object listeners = Array.newInstance(listenerType, 1);
+        Array.set(listeners, 0, HibernateCommits.listener(listenerType, event -> {
+            // Each query reports a partial flush, which does nothing in the manual mode.
+            if (event.equals("flushStart")
+                    || (event.equals("partialFlushStart")
+                            && !get(flushMode, session).toString().equals("MANUAL"))) {
+                dropCopies(session);
+            }
+        }));
+        ReflectionUtils.invokeMethod(listen, session, listeners);
+        ReflectionUtils.invokeMethod(setAllReadOnly, held, false);
+        return true;
+    }
+
+    /** Makes the rows as read-only as Spring wanted them, so that a flush writes none. */
+    private void dropCopies(Object session) {
+        Object held = get(context, session);
+        rows(session)
+                .filter(row -> get(status, row.getValue()).toString().equals("MANAGED"))
+                .forEach(row -> ReflectionUtils.invokeMethod(setReadOnly, held, row.getKey(), true));
+    }
+
+    private Stream<Map.Entry<?, ?>> rows(Object session) {
+        return Arrays.stream((Map.Entry<?, ?>[]) get(rows, get(context, session)));
     }
 
     private boolean holdsRows(Object session) {
         return (int) get(rowCount, get(context, session)) > 0;
     }
 
-    private boolean hasUnsavedChanges(Object session) {
+    private boolean mayHaveUnsavedChanges(Object session) {
         Object held = get(context, session);
-        if ((boolean) get(readOnly, held)) {
-            return false;
+        if (!canAfford(session, (int) get(rowCount, held))) {
+            return true;
         }
         try {
-            return Arrays.stream((Map.Entry<?, ?>[]) get(rows, held))
-                            .anyMatch(row -> isUnsaved(row.getKey(), row.getValue(), session))
+            return rows(session).anyMatch(row -> isReadOnly(row) || isUnsaved(row.getKey(), row.getValue(), session))
                     || (ReflectionUtils.invokeMethod(collections, held) instanceof Map<?, ?> all
                             && all.entrySet().stream()
                                     .anyMatch(each -> (boolean) get(collectionChanged, each.getKey())));
@@ -137,6 +196,30 @@ final class HibernateSessions {
             // As with a reference to a row that was never saved.
             return true;
         }
+    }
+
+    private static boolean canAfford(Object session, int rows) {
+        if (rows <= ROWS_PER_MISS) {
+            return true;
+        }
+        AtomicLong credit = requireNonNull(CREDITS.get(session, same -> new AtomicLong(FIRST_ROWS)));
+        boolean affordable = credit.addAndGet(ROWS_PER_MISS) > 0;
+        credit.addAndGet(affordable ? -rows : 0);
+        return affordable;
+    }
+
+    /** Nobody changes the rows of an immutable type. */
+    private boolean isReadOnly(Map.Entry<?, ?> row) {
+        boolean found = get(status, row.getValue()).toString().equals("READ_ONLY")
+                && (boolean) get(mutable, get(persister, row.getValue()));
+        if (found && !READ_ONLY_LOGGED.getAndSet(true)) {
+            LoggerFactory.getLogger(HibernateSessions.class)
+                    .warn(
+                            "A value is not cached, because its session holds a read-only {}, whose changes Hibernate"
+                                    + " does not show. Load it without the read-only hint. This is logged once",
+                            row.getKey().getClass().getName());
+        }
+        return found;
     }
 
     private boolean isUnsaved(Object row, Object entry, Object session) {

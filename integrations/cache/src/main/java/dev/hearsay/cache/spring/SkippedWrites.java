@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.Advisor;
@@ -24,8 +25,8 @@ import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.KeyGenerator;
 
 /**
- * Evicts for the {@code @CacheEvict} and {@code @CachePut} annotations of a method that has thrown. Spring skips them
- * even if the method's change commits. Thread-safe.
+ * Evicts for the {@code @CacheEvict} and {@code @CachePut} annotations of a method that has failed. Spring skips them
+ * even if the method's change stays. Thread-safe.
  *
  * <p>It extends Spring's aspect only to compute caches, conditions and keys in the same way.
  */
@@ -54,18 +55,28 @@ final class SkippedWrites extends CacheAspectSupport {
         return aspect().getCacheResolver();
     }
 
-    /** Never throws, because the caller must get the method's own exception. */
-    void evict(CachedCall call) {
-        Object target = call.method().getThis();
+    /** Returns whether the method has such an annotation, or one that evicts before the invocation. */
+    boolean hasWrites(MethodInvocation method) {
+        return operations(method).stream()
+                .anyMatch(each -> each instanceof CachePutOperation || each instanceof CacheEvictOperation);
+    }
+
+    private Collection<CacheOperation> operations(MethodInvocation method) {
+        Object target = method.getThis();
         CacheOperationSource source =
                 caching.getAdvice() instanceof CacheAspectSupport aspect ? aspect.getCacheOperationSource() : null;
-        if (target == null || source == null) {
-            return;
-        }
+        Collection<CacheOperation> operations = target == null || source == null
+                ? null
+                : source.getCacheOperations(method.getMethod(), AopProxyUtils.ultimateTargetClass(target));
+        return operations == null ? List.of() : operations;
+    }
+
+    /** Never throws, because the caller must get the method's own exception. */
+    void evict(CachedCall call) {
+        Object target = requireNonNull(call.method().getThis());
         Method method = call.method().getMethod();
         Class<?> type = AopProxyUtils.ultimateTargetClass(target);
-        Collection<CacheOperation> operations = source.getCacheOperations(method, type);
-        for (CacheOperation operation : operations == null ? List.<CacheOperation>of() : operations) {
+        for (CacheOperation operation : operations(call.method())) {
             if (operation instanceof CachePutOperation
                     || (operation instanceof CacheEvictOperation evict && !evict.isBeforeInvocation())) {
                 try {
@@ -89,20 +100,26 @@ final class SkippedWrites extends CacheAspectSupport {
         Object key = write.key();
         for (CacheHandle handle : handles) {
             if (key == null) {
-                clear(call, handle);
+                handle.evictSkipped(cache -> clear(cache, handle.getName(), call.name()), forClear(call, handle));
             } else {
-                handle.evictSkipped(cache -> cache.invalidate(key), call.outcome(), (ended, name) -> true);
+                // A change may have been committed outside any transaction, and one key costs only one load.
+                handle.evictSkipped(
+                        cache -> cache.invalidate(key),
+                        call.outcome() == Outcome.UNKNOWN ? Outcome.UNKNOWN : Outcome.COMMITTED);
             }
         }
     }
 
-    /** A clear is costly, so another method's commit does not count: refused calls often have one, as for an audit. */
-    private void clear(CachedCall call, CacheHandle handle) {
-        String method = call.name();
-        handle.evictSkipped(
-                cache -> clear(cache, handle.getName(), method),
-                call.outcome() == Outcome.UNKNOWN ? Outcome.UNKNOWN : call.ownOutcome(),
-                (ended, name) -> ended == Outcome.UNKNOWN || name.equals(method));
+    /** A clear is costly, so a rollback spares it, even around another commit: refused calls often have one, as for an audit. */
+    private static Outcome forClear(CachedCall call, CacheHandle handle) {
+        if (call.outcome() == Outcome.UNKNOWN) {
+            return Outcome.UNKNOWN;
+        }
+        if (handle.isInTransaction()) {
+            // The end of the caller's transaction decides the rest.
+            return call.ownOutcome();
+        }
+        return call.outcome() == Outcome.NONE ? Outcome.COMMITTED : call.outermostOutcome();
     }
 
     private void clear(ClusterCache<Object, Object> cache, String name, String method) {
@@ -110,9 +127,9 @@ final class SkippedWrites extends CacheAspectSupport {
         if (reported.add(method + " " + name)) {
             LoggerFactory.getLogger(SkippedWrites.class)
                     .warn(
-                            "Cleared the cache {} on all instances: {} has thrown, its transaction may have committed,"
-                                    + " and its annotation has allEntries or a key from the result. Set rollbackFor if"
-                                    + " it often ends that way. This is logged once",
+                            "Cleared the cache {} on all instances: {} has failed, no rollback has undone its changes,"
+                                    + " and its annotation has allEntries or a key from the result. If it often ends"
+                                    + " that way, give it a transaction that rolls back. This is logged once",
                             name,
                             method);
         }

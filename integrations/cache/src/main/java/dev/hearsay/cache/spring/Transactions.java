@@ -8,7 +8,7 @@ import dev.hearsay.cache.ClusterCaches;
 import dev.hearsay.cache.Moment;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.Ordered;
@@ -52,8 +52,10 @@ final class Transactions {
     /**
      * Returns false if this thread may read what no commit will store: in the callbacks of a transaction that has ended,
      * and in a session with changes that no transaction is going to flush.
+     *
+     * @param trustsUnreadable whether the session of another JPA provider counts as unchanged
      */
-    static boolean canTrustReads(ClusterCaches caches) {
+    static boolean canTrustReads(ClusterCaches caches, boolean trustsUnreadable) {
         if (!PRESENT) {
             return true;
         }
@@ -61,14 +63,27 @@ final class Transactions {
             return false;
         }
         Binding binding = Binding.current(caches);
-        return (binding != null && binding.followsHibernate) || !HibernateSessions.haveUnsavedChanges();
+        if (binding != null && binding.followsHibernate) {
+            binding.loads = true;
+            return true;
+        }
+        return !HibernateSessions.mayHaveUnsavedChanges(trustsUnreadable);
     }
 
-    /** Runs the action once after the commit and its invalidations, or at once without a transaction. */
-    static void onceAfterCommit(Runnable action) {
-        if (!PRESENT || !AfterCommit.register(action)) {
-            action.run();
-        }
+    /** Runs the action once after the commit and its invalidations. Returns false, and does nothing, without a transaction. */
+    static boolean onceAfterCommit(Runnable action) {
+        return PRESENT && AfterCommit.register(action);
+    }
+
+    /** Tells the action when this thread's transaction began, after its commit and its invalidations. Returns false if there is none. */
+    static boolean afterCommit(ClusterCaches caches, Consumer<Moment> action) {
+        Binding binding = PRESENT ? Binding.current(caches) : null;
+        return binding != null
+                && binding.atEnd.add(outcome -> {
+                    if (outcome == Outcome.COMMITTED) {
+                        action.accept(binding.begun);
+                    }
+                });
     }
 
     /** Returns whether this thread has a transaction that can write. */
@@ -77,8 +92,8 @@ final class Transactions {
         return binding != null && !binding.readOnly;
     }
 
-    /** Tells the action the outcome and the name of this thread's transaction, if there is one that can write. */
-    static void atEnd(ClusterCaches caches, BiConsumer<Outcome, String> action) {
+    /** Tells the action the outcome of this thread's transaction, if there is one that can write. */
+    static void atEnd(ClusterCaches caches, Consumer<Outcome> action) {
         Binding binding = PRESENT ? Binding.current(caches) : null;
         if (binding != null && !binding.readOnly) {
             binding.atEnd.add(action);
@@ -104,8 +119,11 @@ final class Transactions {
             Binding binding = failure == null ? Binding.current(caches) : null;
             if (binding != null && transaction.isNewTransaction()) {
                 Running.add(transaction, binding);
-                binding.followsHibernate =
-                        !binding.readOnly && HibernateCommits.afterFlush(manager, () -> binding.committing = true);
+                if (binding.readOnly) {
+                    HibernateSessions.keepCopies();
+                } else {
+                    binding.followsHibernate = HibernateCommits.afterFlush(manager, binding::onFlushed);
+                }
             }
         }
 
@@ -139,6 +157,11 @@ final class Transactions {
             INNERMOST.set(running != null && running.execution == execution ? running.outer : running);
         }
 
+        static int depth() {
+            Running running = innermost();
+            return running == null ? 0 : running.binding.depth + 1;
+        }
+
         static boolean hasEnded() {
             Running running = innermost();
             return running != null && running.binding.ended;
@@ -160,14 +183,22 @@ final class Transactions {
         private final CacheTransaction transaction;
         private final boolean readOnly;
         private final Moment begun;
-        private final List<BiConsumer<Outcome, String>> atEnd = new ArrayList<>();
+        private final List<Consumer<Outcome>> atEnd = new ArrayList<>();
 
         /** {@code @Transactional} names a transaction after its class and method. */
         private final String name =
                 requireNonNullElse(TransactionSynchronizationManager.getCurrentTransactionName(), "");
 
+        /** How many transactions enclose this one. */
+        private final int depth = Running.depth();
+
         /** Whether the database may have got the commit. */
         private boolean committing;
+
+        /** Whether it may have loaded values, and whether those may come from rows that the commit does not save. */
+        private boolean loads;
+
+        private boolean loadsUnsaved;
 
         private boolean followsHibernate;
         private boolean partlyRolledBack;
@@ -194,6 +225,11 @@ final class Transactions {
             TransactionSynchronizationManager.registerSynchronization(binding);
             binding.resume();
             return binding;
+        }
+
+        void onFlushed() {
+            committing = true;
+            loadsUnsaved = loads && HibernateSessions.holdReadOnlyRows();
         }
 
         @Override
@@ -235,10 +271,10 @@ final class Transactions {
                 suspend();
             }
             Outcome outcome = outcome(status);
-            outcome.end(transaction, () -> {});
-            atEnd.forEach(action -> action.accept(outcome, name));
+            (loadsUnsaved ? outcome.and(Outcome.ROLLED_BACK) : outcome).end(transaction, () -> {});
+            atEnd.forEach(action -> action.accept(outcome));
             if (!readOnly) {
-                CachedCall.onTransactionEnded(outcome, name);
+                CachedCall.onTransactionEnded(outcome, name, depth);
             }
         }
 

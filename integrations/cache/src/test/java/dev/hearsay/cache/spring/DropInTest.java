@@ -74,6 +74,11 @@ class DropInTest {
 
         @CacheEvict("orders")
         public void changed(String customer, Pageable page) {}
+
+        @CacheEvict("orders")
+        public Mono<Integer> changedLater(String customer, Pageable page) {
+            return Mono.just(1);
+        }
     }
 
     private CacheManager start(Map<String, Object> properties, Class<?>... beans) {
@@ -81,6 +86,10 @@ class DropInTest {
         AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
         contexts.add(context);
         context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("test", properties));
+        // Virtual time stands still while a thread waits.
+        context.getEnvironment()
+                .getPropertySources()
+                .addLast(new MapPropertySource("defaults", Map.of("hearsay.cache.confirm-timeout", "1ms")));
         context.registerBean(Cluster.class, () -> sim.cluster(node));
         context.registerBean(
                 HearsayCacheCustomizer.class,
@@ -284,8 +293,8 @@ class DropInTest {
 
     /** Virtual time stands still during a wait, so each wait times out and is counted. */
     @Test
-    void confirmationIsAwaitedOncePerCommitAndNeverInReactiveCode() {
-        CacheManager manager = start(Map.of("hearsay.cache.confirm", "true", "hearsay.cache.confirm-timeout", "1ms"));
+    void confirmationIsAwaitedOncePerCommit() {
+        CacheManager manager = start(Map.of());
         start(Map.of());
         MeterRegistry registry = new SimpleMeterRegistry();
         contexts.get(0).getBean(MeterBinder.class).bindTo(registry);
@@ -296,7 +305,6 @@ class DropInTest {
             manager.getCache("stock").clear();
         };
 
-        Mono.fromRunnable(writes).subscribe();
         transaction.executeWithoutResult(status -> {
             writes.run();
             status.setRollbackOnly();
@@ -320,6 +328,19 @@ class DropInTest {
     }
 
     @Test
+    void reactiveResultWaitsForTheConfirmationAndItsThreadDoesNot() {
+        HearsayCacheManager manager = (HearsayCacheManager) start(Map.of("hearsay.cache.confirm-timeout", "1m"));
+        start(Map.of());
+        Orders writer = contexts.get(0).getBean(Orders.class);
+
+        var result = writer.changedLater("ann", Pageable.unpaged()).toFuture();
+
+        assertFalse(result.isDone());
+        assertEquals(1, sim.await(result, ofSeconds(1)));
+        assertEquals(0, manager.unconfirmedWrites());
+    }
+
+    @Test
     void a_leftover_cache_type_gets_a_warning() {
         try (LogLines log = new LogLines()) {
             start(Map.of("spring.cache.type", "simple", "hearsay.cache.enabled", "false"));
@@ -330,21 +351,18 @@ class DropInTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"5,5000", "500,500", "500s,500000"})
-    void a_bare_number_means_seconds_below_100(String value, long millis) {
-        try (LogLines log = new LogLines()) {
-            start(Map.of("hearsay.cache.max-staleness", value));
-            // An instance restores its heartbeat once in each interval.
-            State state = sim.cluster(0).state();
-            String key = "hearsay.cache/default";
-            int heartbeats = 0;
-            for (int step = 0; step < 50; step++) {
-                var unused = state.fact(key, new byte[1]);
-                sim.run(ofMillis(millis / 50));
-                heartbeats += state.snapshot().facts("n0").get(key).length > 1 ? 1 : 0;
-            }
-            assertEquals(5, heartbeats, 1);
-            assertEquals(value.equals("500"), log.contains("Write 500ms or 500s"), log::toString);
+    @CsvSource({"5,5000", "500ms,500", "500s,500000"})
+    void bareNumberMeansSeconds(String value, long millis) {
+        start(Map.of("hearsay.cache.max-staleness", value));
+        // An instance restores its heartbeat once in each interval.
+        State state = sim.cluster(0).state();
+        String key = "hearsay.cache/default";
+        int heartbeats = 0;
+        for (int step = 0; step < 50; step++) {
+            var unused = state.fact(key, new byte[1]);
+            sim.run(ofMillis(millis / 50));
+            heartbeats += state.snapshot().facts("n0").get(key).length > 1 ? 1 : 0;
         }
+        assertEquals(5, heartbeats, 1);
     }
 }

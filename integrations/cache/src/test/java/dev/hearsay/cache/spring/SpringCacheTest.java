@@ -17,6 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,6 +40,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.NestedExceptionUtils;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** Two Boot applications over loopback sockets. */
 @Tag("slow")
@@ -108,6 +113,26 @@ class SpringCacheTest {
         @CacheEvict("prices")
         public void changed(String item) {}
 
+        @CacheEvict(cacheNames = "prices", key = "#item")
+        public Mono<Integer> evictAfter(String item, Mono<Integer> change) {
+            return change;
+        }
+
+        @CacheEvict(cacheNames = "prices", key = "#item")
+        public Flux<Integer> evictAfter(String item, Flux<Integer> change) {
+            return change;
+        }
+
+        @CachePut(cacheNames = "prices", key = "#item")
+        public Mono<Integer> putAfter(String item, Mono<Integer> change) {
+            return change;
+        }
+
+        @CacheEvict(cacheNames = "prices", key = "#item")
+        public CompletableFuture<Integer> evictAfter(String item, Supplier<CompletableFuture<Integer>> change) {
+            return change.get();
+        }
+
         @Cacheable(cacheNames = "rents", sync = true)
         public Integer rent(String item, TimeUnit per) {
             return DATABASE.get(item);
@@ -129,7 +154,7 @@ class SpringCacheTest {
 
     @BeforeAll
     static void join() {
-        contexts = List.of(start(), start("hearsay.cache.confirm=true", "hearsay.cache.confirm-timeout=30"));
+        contexts = List.of(start("hearsay.cache.confirm=false"), start("hearsay.cache.confirm-timeout=30"));
         int port = contexts.get(0).getBean(Cluster.class).self().address().getPort();
         contexts.get(1).getBean(Cluster.class).join("127.0.0.1:" + port).join().orThrow();
         one = contexts.get(0).getBean(Prices.class);
@@ -159,6 +184,59 @@ class SpringCacheTest {
             assertEquals(price, one.find("rice"));
         }
         exchange();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mono", "empty", "put", "flux", "future", "elastic", "error", "flux error", "future error"})
+    void reactiveWriteIsReadAtOnceOnTheOtherInstance(String kind) {
+        exchange();
+        HearsayCacheManager manager = contexts.get(1).getBean(HearsayCacheManager.class);
+        long unconfirmed = manager.unconfirmedWrites();
+        for (int round = 0; round < 30; round++) {
+            int price = round;
+            Mono<Integer> change = Mono.fromCallable(() -> {
+                        DATABASE.put(kind, price);
+                        if (kind.endsWith("error")) {
+                            throw new ArithmeticException();
+                        }
+                        return kind.equals("empty") ? null : price;
+                    })
+                    .subscribeOn(kind.equals("elastic") ? Schedulers.boundedElastic() : Schedulers.parallel());
+            Mono<Integer> written = switch (kind) {
+                case "put" -> two.putAfter(kind, change);
+                case "flux", "flux error" -> two.evictAfter(kind, change.flux()).single();
+                case "future", "future error" -> Mono.fromFuture(two.evictAfter(kind, change::toFuture));
+                case "elastic" -> change.doOnNext(same -> two.changed(kind));
+                default -> two.evictAfter(kind, change);
+            };
+
+            Integer result = written.onErrorReturn(ArithmeticException.class, -1).block();
+
+            assertEquals(price, one.find(kind));
+            assertEquals(kind.equals("empty") ? null : (Integer) (kind.endsWith("error") ? -1 : price), result);
+        }
+        assertEquals(unconfirmed, manager.unconfirmedWrites());
+    }
+
+    @Test
+    void cancelledReactiveWriteEvicts() {
+        DATABASE.put("malt", 1);
+        assertEquals(1, two.find("malt"));
+        two.evictAfter("malt", Mono.<Integer>never().doOnSubscribe(begun -> DATABASE.put("malt", 2)))
+                .subscribe()
+                .dispose();
+        assertEquals(2, two.find("malt"));
+    }
+
+    @Test
+    void eventLoopDoesNotWaitForAMethodWithoutALateResult() {
+        exchange();
+        HearsayCacheManager manager = contexts.get(1).getBean(HearsayCacheManager.class);
+        long unconfirmed = manager.unconfirmedWrites();
+        Mono.fromRunnable(() -> IntStream.range(0, 100).forEach(round -> two.changed("hops")))
+                .subscribeOn(Schedulers.parallel())
+                .block();
+        assertTrue(manager.unconfirmedWrites() > unconfirmed);
     }
 
     @ParameterizedTest
@@ -251,6 +329,8 @@ class SpringCacheTest {
     @CsvSource({
         "hearsay.cache.specs.prices,weakKeys",
         "hearsay.cache.max-staleness,5ms",
+        "hearsay.cache.max-staleness,500",
+        "hearsay.cache.give-up-after,120",
         "hearsay.cache.group,${UNSET_GROUP}",
         "hearsay.cache.confirm-timeout,0",
         "hearsay.cache.grup,a"

@@ -43,7 +43,7 @@ class TransactionsTest {
     @BeforeEach
     void start() {
         for (int node = 0; node < 2; node++) {
-            managers.add(HearsayCacheManager.start(ClusterCaches.builder(sim.cluster(node))
+            managers.add(HearsayCacheManager.startUnconfirmed(ClusterCaches.builder(sim.cluster(node))
                     .scheduler(sim.scheduler(node), () -> sim.now().toNanos())));
         }
         context.registerBean(HearsayCacheManager.class, () -> managers.get(0));

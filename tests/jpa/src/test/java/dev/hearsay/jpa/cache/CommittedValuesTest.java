@@ -6,10 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.cache.spring.HearsayCacheManager;
 import dev.hearsay.jpa.Database;
@@ -17,6 +13,8 @@ import dev.hearsay.jpa.cache.Shop.Annotated;
 import dev.hearsay.jpa.cache.Shop.AnnotatedAndTransactional;
 import dev.hearsay.jpa.cache.Shop.Transaction;
 import jakarta.persistence.EntityManager;
+import jakarta.persistence.FlushModeType;
+import jakarta.persistence.TypedQuery;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Proxy;
@@ -29,6 +27,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -36,6 +35,8 @@ import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.awaitility.core.ConditionFactory;
+import org.hibernate.FlushMode;
+import org.hibernate.Session;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +48,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.cache.Cache;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -139,7 +139,6 @@ class CommittedValuesTest {
                     "--hearsay.bind=127.0.0.1:0",
                     "--hearsay.seeds=" + seeds,
                     "--hearsay.drain=0s",
-                    "--hearsay.cache.confirm=true",
                     "--hearsay.cache.confirm-timeout=1m");
             INSTANCES.add(instance);
             seeds = "127.0.0.1:"
@@ -200,6 +199,11 @@ class CommittedValuesTest {
 
         int stored() {
             return bean(0, JdbcTemplate.class).queryForObject("SELECT price FROM item WHERE id = ?", Integer.class, id);
+        }
+
+        int update(int price) {
+            bean(0, JdbcTemplate.class).update("UPDATE item SET price = ? WHERE id = ?", price, id);
+            return price;
         }
 
         /** Runs the body in a transaction of that instance, with the annotation at that place. */
@@ -269,7 +273,6 @@ class CommittedValuesTest {
         return Stream.of(Annotation.values())
                 .filter(Annotation::writes)
                 .flatMap(annotation -> Stream.of(Place.values())
-                        .filter(place -> annotation != Annotation.EVICT_ALL || place == Place.SAME_METHOD)
                         .flatMap(place ->
                                 Stream.of(Failure.values()).map(failure -> Arguments.of(annotation, place, failure))));
     }
@@ -308,13 +311,115 @@ class CommittedValuesTest {
         annotated(0).load(row.cache, -1, () -> OLD);
         IntSupplier auditAndRefuse = () -> {
             bean(0, Transaction.class).runInNew(() -> 0);
-            throw place == Place.INSIDE ? new Shop.Refusal() : new ArithmeticException();
+            throw new ArithmeticException();
         };
 
         assertThatThrownBy(() -> row.call(0, annotation, place, auditAndRefuse))
-                .isInstanceOfAny(Shop.Refusal.class, ArithmeticException.class);
+                .isInstanceOf(ArithmeticException.class);
 
         assertThat(annotated(0).load(row.cache, -1, () -> NEW)).isEqualTo(OLD);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EVICT,false", "PUT,false", "EVICT_ALL,false", "EVICT,true", "PUT,true", "EVICT_ALL,true"})
+    void aMethodThatFailsAfterItsChangeEvicts(Annotation annotation, boolean inTwoTransactions) {
+        Row row = new Row();
+        row.assertBothRead(OLD);
+        IntSupplier refuse = () -> {
+            throw new ArithmeticException();
+        };
+
+        assertThatThrownBy(() -> annotation.call.on(annotated(0), row.cache, row.id, () -> {
+                    if (!inTwoTransactions) {
+                        return row.update(NEW) + refuse.getAsInt();
+                    }
+                    Transaction transaction = bean(0, Transaction.class);
+                    return transaction.run(() -> row.update(NEW)) + transaction.run(refuse);
+                }))
+                .isInstanceOf(ArithmeticException.class);
+
+        row.assertBothRead(NEW);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EVICT,false", "PUT,false", "EVICT_ALL,false", "EVICT,true", "PUT,true", "EVICT_ALL,true"})
+    void aFutureThatFailsAfterItsChangeEvicts(Annotation annotation, boolean inTransaction) {
+        Row row = new Row();
+        row.assertBothRead(OLD);
+        IntSupplier work = () -> {
+            CompletableFuture<Integer> result = new CompletableFuture<>();
+            CompletableFuture<Integer> written = switch (annotation) {
+                case PUT -> annotated(0).putFuture(row.cache, row.id, result);
+                case EVICT -> annotated(0).evictFuture(row.cache, row.id, result);
+                default -> annotated(0).clearFuture(row.cache, row.id, result);
+            };
+            row.update(NEW);
+            onAnotherThread(() -> result.completeExceptionally(new ArithmeticException()) ? 0 : 1);
+            assertThatThrownBy(written::join).hasCauseInstanceOf(ArithmeticException.class);
+            if (inTransaction) {
+                row.readElsewhere(annotation);
+            }
+            return NEW;
+        };
+
+        assertThat(inTransaction ? bean(0, Transaction.class).run(work) : work.getAsInt())
+                .isEqualTo(NEW);
+
+        row.assertBothRead(NEW);
+    }
+
+    /** Where the application calls {@code get} and then {@code put}. */
+    enum Caller {
+        PLAIN,
+        IN_TRANSACTION,
+        IN_ANNOTATED_METHOD;
+
+        void getAndPut(Row row, boolean sameHandle, IntSupplier value) {
+            HearsayCacheManager manager = bean(0, HearsayCacheManager.class);
+            IntSupplier work = () -> {
+                Cache cache = manager.getCache(row.cache);
+                assertThat(cache.get(row.id)).isNull();
+                int read = value.getAsInt();
+                (sameHandle ? cache : manager.getCache(row.cache)).put(row.id, read);
+                return read;
+            };
+            var unused = switch (this) {
+                case PLAIN -> work.getAsInt();
+                case IN_TRANSACTION -> bean(0, Transaction.class).run(work);
+                case IN_ANNOTATED_METHOD -> annotated(0).load(row.cache, -1, work);
+            };
+        }
+    }
+
+    static Stream<Arguments> ownPuts() {
+        return Stream.of(Caller.values())
+                .flatMap(caller -> Stream.of(Arguments.of(caller, true), Arguments.of(caller, false)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("ownPuts")
+    void anOwnPutAfterAMissIsAWrite(Caller caller, boolean sameHandle) {
+        Row row = new Row();
+        row.read(1);
+
+        caller.getAndPut(row, sameHandle, () -> row.update(NEW));
+
+        assertThat(row.isCached(0)).isTrue();
+        row.assertBothRead(NEW);
+    }
+
+    @ParameterizedTest
+    @MethodSource("ownPuts")
+    void anOwnPutDoesNotStoreALoadThatAWriteHasOvertaken(Caller caller, boolean sameHandle) {
+        Row row = new Row();
+
+        caller.getAndPut(row, sameHandle, () -> {
+            int read = row.stored();
+            onAnotherThread(() -> annotated(0).evict(row.cache, row.id, () -> row.update(NEW)));
+            return read;
+        });
+
+        row.assertBothRead(NEW);
     }
 
     @ParameterizedTest
@@ -564,12 +669,7 @@ class CommittedValuesTest {
 
     /** Stands for another provider, or a Hibernate whose methods have changed. */
     @Test
-    void aSessionThatCannotBeReadIsReportedOnceAndStillCaches() {
-        Logger logger = (Logger) LoggerFactory.getLogger("dev.hearsay.cache.spring.HibernateSessions");
-        ListAppender<ILoggingEvent> lines = new ListAppender<>();
-        lines.start();
-        logger.addAppender(lines);
-        logger.setLevel(Level.WARN);
+    void aSessionThatCannotBeReadCachesNothing() {
         var session = (EntityManager) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {EntityManager.class}, (proxy, method, arguments) -> proxy);
         List<Row> rows = List.of(new Row(), new Row());
@@ -581,8 +681,78 @@ class CommittedValuesTest {
             TransactionSynchronizationManager.unbindResource(this);
         }
 
-        assertThat(lines.list).singleElement().asString().contains("cannot read this JPA session");
-        assertThat(rows).allMatch(row -> row.isCached(0));
+        assertThat(rows).noneMatch(row -> row.isCached(0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"read-only", "hint in a web request", "hint in a transaction"})
+    void aChangeThatHibernateDoesNotTrackIsNotCached(String kind) throws IOException {
+        Row row = new Row();
+        IntSupplier changeAndLoad = () -> {
+            Map<String, Object> hints = Map.of("org.hibernate.readOnly", kind.startsWith("hint"));
+            EntityManager session = bean(0, Shop.Rows.class).entities;
+            Item item = kind.startsWith("hint") ? session.find(Item.class, row.id, hints) : row.item(0);
+            item.price = NEW;
+            return row.read(0);
+        };
+
+        Object read = switch (kind) {
+            case "read-only" -> bean(0, Transaction.class).read(changeAndLoad);
+            case "hint in a web request" -> inWebRequest(changeAndLoad);
+            default -> bean(0, Transaction.class).run(changeAndLoad);
+        };
+
+        assertThat(read).hasToString(String.valueOf(NEW));
+        row.assertBothRead(OLD);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"commit", "flush", "query", "automatic flush"})
+    void aReadOnlyTransactionCachesUnchangedRowsAndWritesNothing(String flush) {
+        Row row = new Row();
+        EntityManager session = bean(0, Shop.Rows.class).entities;
+
+        // PostgreSQL would refuse an update.
+        bean(0, Transaction.class).read(() -> {
+            Item item = row.item(0);
+            TypedQuery<Item> query = session.createQuery("FROM Item WHERE id = 0", Item.class);
+            query.getResultList();
+            row.read(0);
+            item.price = NEW;
+            switch (flush) {
+                case "flush" -> session.flush();
+                case "query" -> query.getResultList();
+                case "automatic flush" -> query.setFlushMode(FlushModeType.AUTO).getResultList();
+                default -> session.unwrap(Session.class).setHibernateFlushMode(FlushMode.AUTO);
+            }
+            return NEW;
+        });
+
+        assertThat(row.isCached(0)).isTrue();
+        row.assertBothRead(OLD);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLargeSessionIsCheckedAtFewMissesAndStoresOnlyAtThose(boolean changed) {
+        Row row = new Row();
+        long first = (changed ? 1 : 2) * 1_000_000L;
+        bean(0, JdbcTemplate.class)
+                .update("INSERT INTO item (id) SELECT generate_series(?, ?)", first, first + 1999);
+
+        bean(0, Transaction.class).read(() -> {
+            List<Item> items = bean(0, Shop.Rows.class)
+                    .entities
+                    .createQuery("FROM Item WHERE id BETWEEN ?1 AND ?1 + 1999 ORDER BY id", Item.class)
+                    .setParameter(1, first)
+                    .getResultList();
+            items.get(1999).price = changed ? NEW : OLD;
+            items.forEach(item -> annotated(0).load(row.cache, item.id, () -> item.price));
+            return 0;
+        });
+
+        assertThat(bean(0, HearsayCacheManager.class).caches().cache(row.cache).estimatedSize())
+                .isBetween(changed ? 0L : 10L, changed ? 0L : 100L);
     }
 
     /** A call that stores the price which the thread's session has. */

@@ -90,6 +90,11 @@ class Shop {
             return result;
         }
 
+        @CacheEvict(allEntries = true)
+        public CompletableFuture<Integer> clearFuture(String cache, long id, CompletableFuture<Integer> result) {
+            return result;
+        }
+
         @Transactional(noRollbackFor = Refusal.class)
         @CachePut(key = "#result")
         public long putByResult(String cache, IntSupplier body) {
