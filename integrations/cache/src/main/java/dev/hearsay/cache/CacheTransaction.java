@@ -54,8 +54,8 @@ public final class CacheTransaction {
 
     /**
      * Like {@link #endAfterRollback}, after a commit that has failed and may still take effect. The invalidations are
-     * repeated once in each {@link ClusterCaches.Builder#maxStaleness}, until {@link ClusterCaches.Builder#giveUpAfter}
-     * has passed or the caches close.
+     * repeated once in each {@link ClusterCaches.Builder#maxStaleness}, until a minute or
+     * {@link ClusterCaches.Builder#giveUpAfter} has passed, or the caches close.
      */
     public void endWithUnknownOutcome() {
         writes.forEach(unknown::add);

@@ -1,6 +1,7 @@
 package dev.hearsay.cache;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
@@ -37,8 +38,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>After an invalidation has returned, a read on the same instance never returns a value whose load began before it.
  * The same holds on another instance for reads that begin {@link Builder#maxStaleness} later, plus the transit time of
- * the fastest recent heartbeat. This covers every sender that the reader has heard and has not
- * {@linkplain Builder#giveUpAfter given up}, until the sender begins to leave.
+ * the fastest recent heartbeat. This covers every sender that the reader has heard, also through a network
+ * partition, until the sender {@linkplain Pool#isGone has ended} or its member is forgotten. After {@link #confirm}, no
+ * live instance returns the old value.
  */
 public final class ClusterCaches implements AutoCloseable {
     /** The groups that each member has opened, and whether they still are. Two instances of one would overwrite each other's heartbeats. */
@@ -57,6 +59,7 @@ public final class ClusterCaches implements AutoCloseable {
     private final Publisher publisher;
     private final HeartbeatBudget budget;
     private final Confirmer confirmer;
+    private final Degradation degradation;
     private final UnknownCommits unknownCommits;
 
     /** Null on a wrapper of a cluster that lacks what it needs. The instance then has no collectors. */
@@ -67,7 +70,8 @@ public final class ClusterCaches implements AutoCloseable {
                 builder.cluster,
                 builder.group,
                 builder.maxStaleness.toNanos(),
-                builder.giveUpAfter.toNanos(),
+                requireNonNullElse(builder.giveUpAfter, Duration.ofMinutes(1)).toNanos(),
+                builder.giveUpAfter != null,
                 builder.ticker);
         defaultSpec = builder.defaultSpec;
         specs = new LinkedHashMap<>(builder.specs);
@@ -82,6 +86,7 @@ public final class ClusterCaches implements AutoCloseable {
                 groupsOf(builder.cluster).containsKey(builder.group));
         freshness = new Freshness(group, local, publisher::isRetired);
         confirmer = new Confirmer(group, publisher, freshness);
+        degradation = new Degradation(group);
         unknownCommits = new UnknownCommits(group);
     }
 
@@ -116,6 +121,7 @@ public final class ClusterCaches implements AutoCloseable {
         onClose.push(LocalState.of(cluster).watch(this::onChange)::close);
         onClose.push(cluster.listen(this::onMember)::close);
         onClose.push(cluster.beforeLeave(publisher::retire)::close);
+        onClose.push(degradation::end);
         onClose.push(local::close);
         onClose.push(publisher::close);
         specs.keySet().forEach(this::cache);
@@ -144,6 +150,11 @@ public final class ClusterCaches implements AutoCloseable {
     private void tick() {
         repeatUnknownCommits();
         freshness.refreshAll();
+        if (publisher.isRetired()) {
+            degradation.end();
+        } else {
+            degradation.report(freshness.current());
+        }
         List<String> failed = freshness.awaited(status -> !status.live());
         List<Integer> hashes = hashes(failed);
         Reporter current = reporter;
@@ -252,7 +263,8 @@ public final class ClusterCaches implements AutoCloseable {
      * one request to each instance, and does not block. Dependent actions run on the member's executor.
      *
      * @param timeout positive, and at most a day
-     * @return fails with {@link UnconfirmedInvalidationException} if an instance does not answer in time, or its caches are not open
+     * @return fails with {@link UnconfirmedInvalidationException} if an instance does not answer in time, its caches
+     *     are not open, or this member is not ready and so does not know the instances
      * @throws IllegalArgumentException if the timeout is out of range
      */
     public CompletableFuture<Void> confirm(Duration timeout) {
@@ -271,7 +283,7 @@ public final class ClusterCaches implements AutoCloseable {
 
     /** Returns the sorted names of the members whose silence or clock makes this instance clear or bypass its caches. */
     public List<String> silentMembers() {
-        return freshness.silent();
+        return freshness.current().silent();
     }
 
     /**
@@ -297,7 +309,7 @@ public final class ClusterCaches implements AutoCloseable {
         private String group = "default";
         private CaffeineSpec defaultSpec = CacheSpec.parse("maximumSize=10000,expireAfterWrite=10m");
         private Duration maxStaleness = Duration.ofSeconds(5);
-        private Duration giveUpAfter = Duration.ofMinutes(1);
+        private @Nullable Duration giveUpAfter;
         private @Nullable ScheduledExecutorService scheduler;
         private Ticker ticker = Ticker.systemTicker();
         private RandomGenerator random = new SecureRandom();
@@ -343,9 +355,10 @@ public final class ClusterCaches implements AutoCloseable {
         }
 
         /**
-         * Sets after what silence a failed member counts as dead, not as cut off: 100 ms to 365 days, 1 min by default.
-         * Caching is degraded until then, unless the member is {@linkplain Pool#isGone known to be dead}.
-         * Afterwards the member's invalidations apply only when it is heard again.
+         * Gives up the bound on staleness after so long a silence of a failed member: 100 ms to 365 days. If that member
+         * is only cut off, its invalidations are then missed until it is heard again. By default, values live for at
+         * most {@link #maxStaleness} until the member {@linkplain Pool#isGone has ended}, is forced to leave, or is
+         * forgotten after a day.
          */
         public Builder giveUpAfter(Duration silence) {
             giveUpAfter = inRange("giveUpAfter", silence);

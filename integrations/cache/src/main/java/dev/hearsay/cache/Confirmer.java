@@ -57,6 +57,10 @@ final class Confirmer {
 
     CompletableFuture<Void> confirm(Duration timeout) {
         RequestType<byte[], byte[]> timed = type.withTimeout(timeout);
+        if (!freshness.isCaughtUp()) {
+            return CompletableFuture.failedFuture(new UnconfirmedInvalidationException(
+                    List.of(), "this member is not ready, so it does not know the other instances", true));
+        }
         Set<String> instances = freshness.live();
         confirmed.keySet().retainAll(instances);
         Map<Long, Delivery> deliveries = new HashMap<>();

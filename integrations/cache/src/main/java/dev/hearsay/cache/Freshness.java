@@ -14,18 +14,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Stream;
 
 /**
  * Keeps the staleness bound: within it, either every peer has confirmed its invalidations or the caches were cleared.
  * Readers check the deadline themselves, so the bound holds when timers and listeners are late. Thread-safe.
  */
 final class Freshness {
-    private static final Logger LOG = LoggerFactory.getLogger(Freshness.class);
+    /** After this time, a silent instance no longer causes a bypass. The periodic clear keeps the bound. */
+    private static final long BYPASS_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** What holds until the deadline, if no heartbeat arrives. */
-    private record Verdict(long deadline, boolean bypass, List<String> silent) {}
+    record Verdict(long deadline, boolean bypass, List<String> silent) {}
 
     private final Group group;
     private final String self;
@@ -73,8 +73,12 @@ final class Freshness {
         startup.clearIfOverdue();
     }
 
-    List<String> silent() {
-        return current().silent();
+    /** Returns whether this instance knows the others, which it does once its member is ready. */
+    synchronized boolean isCaughtUp() {
+        if (!caughtUp) {
+            refreshAll();
+        }
+        return caughtUp;
     }
 
     /** Returns the peers that are waited for, and have such a status in the member list. */
@@ -148,12 +152,29 @@ final class Freshness {
         }
         accusers = accusing;
         accusedNanos = now;
-        peers.forEach((name, peer) -> {
-            if (caughtUp && peer.isUnmet() && failed.contains(name.hashCode())) {
-                peer.awaitSince(now - group.unlistedSilenceNanos(name));
-            }
-        });
+        if (!failed.isEmpty()) {
+            awaitAbsentees(name -> failed.contains(name.hashCode()), now);
+        }
         judge();
+    }
+
+    /** Begins the wait for the members that failed before this instance could meet them, and that belong to the group. */
+    private void awaitAbsentees(Predicate<String> inGroup, long now) {
+        if (!caughtUp) {
+            return;
+        }
+        Stream.concat(
+                        group.unlisted().stream(),
+                        group.cluster().members().stream()
+                                .filter(member -> member.status() == ClusterMember.Status.FAILED)
+                                .map(ClusterMember::name))
+                .filter(inGroup)
+                .forEach(name -> {
+                    Peer peer = peers.computeIfAbsent(name, same -> new Peer(group, name, null, caches, now));
+                    if (peer.isUnmet()) {
+                        peer.awaitSince(now - group.unlistedSilenceNanos(name));
+                    }
+                });
     }
 
     /** The member's process was found dead by a check that began at that time. */
@@ -181,7 +202,7 @@ final class Freshness {
         }
     }
 
-    private Verdict current() {
+    Verdict current() {
         Verdict known = verdict;
         return expired(known) ? renew() : known;
     }
@@ -206,6 +227,7 @@ final class Freshness {
         names.forEach(this::read);
         wills.review(names, peers);
         caughtUp = arrived;
+        awaitAbsentees(peers::containsKey, group.ticker().read());
         String crashed = newcomers.crashedUnheard(peers, group.ticker().read());
         if (crashed != null) {
             caches.clear(ClearCause.FAILURE, crashed);
@@ -276,7 +298,7 @@ final class Freshness {
 
     /**
      * Decides whether the caches may be used, and until when that holds. They are bypassed if this instance is in touch with fewer
-     * than half of the group. While a minority is silent, they are cleared once in each staleness bound.
+     * than half of the group, not counting the long silent. While any is silent, they are cleared once in each staleness bound.
      */
     private void judge() {
         long now = group.ticker().read();
@@ -289,6 +311,7 @@ final class Freshness {
         long oldest = 0;
         int connected = 1;
         int cutOff = 0;
+        int newlySilent = 0;
         List<String> silent = new ArrayList<>();
         for (Map.Entry<String, Peer> each : peers.entrySet()) {
             oldest = Math.max(oldest, each.getValue().inTransitNanos(now));
@@ -306,12 +329,13 @@ final class Freshness {
                 oldest = Math.max(oldest, age);
             } else {
                 silent.add(each.getKey());
+                newlySilent += age < BYPASS_NANOS ? 1 : 0;
             }
         }
         int accusing = now - accusedNanos < group.stalenessNanos()
                 ? Math.min(Math.max(0, accusers - cutOff), connected - 1)
                 : 0;
-        boolean bypass = connected - accusing < cutOff + accusing + silent.size();
+        boolean bypass = connected - accusing < cutOff + accusing + newlySilent;
         if (!silent.isEmpty()) {
             if (now - clearedNanos >= group.stalenessNanos() || (bypass && !verdict.bypass())) {
                 caches.clear(ClearCause.SILENCE, silent.get(0));
@@ -319,26 +343,6 @@ final class Freshness {
             }
             oldest = Math.max(oldest, now - clearedNanos);
         }
-        Verdict previous = verdict;
         verdict = new Verdict(now - oldest + group.stalenessNanos(), bypass, List.copyOf(silent));
-        log(previous, verdict);
-    }
-
-    private void log(Verdict previous, Verdict next) {
-        if (previous.bypass() == next.bypass()
-                && previous.silent().isEmpty() == next.silent().isEmpty()) {
-            return;
-        }
-        if (next.bypass()) {
-            LOG.warn("This instance is cut off from most of cache group {}: caches are bypassed", group.name());
-        } else if (next.silent().isEmpty()) {
-            LOG.info("Cache group {} caches normally again", group.name());
-        } else {
-            LOG.warn(
-                    "Cache group {} has no readable heartbeat of {}: caches are cleared every {} ms",
-                    group.name(),
-                    next.silent(),
-                    TimeUnit.NANOSECONDS.toMillis(group.stalenessNanos()));
-        }
     }
 }

@@ -11,8 +11,13 @@ import dev.hearsay.core.Bytes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The instances that invalidate each other's caches, and the times that this one goes by. */
-record Group(Cluster cluster, String name, long stalenessNanos, long giveUpNanos, Ticker ticker) {
+/**
+ * The instances that invalidate each other's caches, and the times that this one goes by.
+ *
+ * @param giveUpNanos how long this instance allows for a late commit, a first heartbeat or a sender's clock
+ * @param givesUp whether the user lets that time end the wait for a silent instance too
+ */
+record Group(Cluster cluster, String name, long stalenessNanos, long giveUpNanos, boolean givesUp, Ticker ticker) {
     private static final int HEARTBEATS_PER_BOUND = 5;
 
     /** Returns how far two monotonic clocks may drift apart in this time. */
@@ -45,9 +50,20 @@ record Group(Cluster cluster, String name, long stalenessNanos, long giveUpNanos
                 : first.get(0).value().toArray();
     }
 
+    /** Returns the members that failed before this one joined, and that it has not forgotten. */
+    List<String> unlisted() {
+        try {
+            return cluster.feature(UnlistedMembers.class).names();
+        } catch (UnsupportedOperationException notForwarded) {
+            return List.of();
+        }
+    }
+
     /** Returns for how long a member that failed before this one joined has been silent; 0 if that is unknown. */
     long unlistedSilenceNanos(String member) {
-        return cluster.feature(UnlistedMembers.class).silenceOf(member).toNanos();
+        return unlisted().contains(member)
+                ? cluster.feature(UnlistedMembers.class).silenceOf(member).toNanos()
+                : 0;
     }
 
     /** Returns whether this member has caught up with the pool; true if a wrapper of its cluster hides the life cycle. */

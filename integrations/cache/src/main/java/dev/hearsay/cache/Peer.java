@@ -46,6 +46,8 @@ final class Peer {
     private boolean open;
     /** Whether the member list has ever shown the peer as live, or a collector as awaited. */
     private boolean met;
+    /** Since when the member list shows the peer as live; null while it does not. */
+    private @Nullable Long liveSince;
     /** A position that was confirmed before its heartbeat has arrived. */
     private @Nullable Confirmation pending;
 
@@ -100,12 +102,12 @@ final class Peer {
         return wait == Wait.REPORTS;
     }
 
-    /** Returns whether the peer may be running, but is known only from a heartbeat in the state. */
+    /** Returns whether the peer may be running, but has never been live in the member list. */
     boolean isUnmet() {
-        return !met && !awaited() && last != null && !last.retired();
+        return !met && !awaited() && (last == null || !last.retired());
     }
 
-    /** Begins the wait for an {@linkplain #isUnmet unmet} peer, which other instances have awaited since that time. */
+    /** Begins the wait for an {@linkplain #isUnmet unmet} peer, which has been silent since that time. */
     void awaitSince(long nanos) {
         met = true;
         wait = Wait.REPORTS;
@@ -128,12 +130,6 @@ final class Peer {
 
     /** Stops waiting for the peer until it is live or reports again. What it did last is unknown. */
     void giveUp(ClearCause cause) {
-        if (awaited()) {
-            LOG.warn(
-                    "Cache group {} stops waiting for member '{}'. If that member is still running, its invalidations are missed until it is reachable again",
-                    group.name(),
-                    name);
-        }
         if (wait != Wait.NOTHING || open) {
             wait = Wait.NOTHING;
             open = false;
@@ -165,19 +161,40 @@ final class Peer {
         if (member != null && processes.replacesUnheard(member)) {
             caches.clear(ClearCause.RESTART, name);
         }
-        if (isLive(member)) {
+        liveSince = !isLive(member) ? null : liveSince == null ? (Long) now : liveSince;
+        if (liveSince != null) {
             met = true;
-            reviewLive(published, now);
+            reviewLive(published, now - liveSince, now);
         } else if (member != null && member.status() == ClusterMember.Status.LEFT) {
             reviewLeft(published, now);
-        } else if (wait == Wait.LAST_HEARTBEAT
-                || silentNanos(now) >= (awaited() ? group.giveUpNanos() : group.stalenessNanos())) {
+        } else if (awaited()) {
+            // A failed member may be cut off and still write. Presence tells when it has ended, or forgets it.
+            if (silentNanos(now) >= group.giveUpNanos()
+                    && (group.givesUp() || (member == null && !group.unlisted().contains(name)))) {
+                stopWaiting(ClearCause.FAILURE);
+            }
+        } else if (wait == Wait.LAST_HEARTBEAT || silentNanos(now) >= group.stalenessNanos()) {
             giveUp(ClearCause.FAILURE);
         }
     }
 
-    private void reviewLive(boolean published, long now) {
-        if (!published && !processes.listsSender()) {
+    private void stopWaiting(ClearCause cause) {
+        if (awaited()) {
+            LOG.warn(
+                    "Cache group {} stops waiting for member '{}'. If that member is still running, its invalidations are missed until it is reachable again",
+                    group.name(),
+                    name);
+        }
+        giveUp(cause);
+    }
+
+    private void reviewLive(boolean published, long liveNanos, long now) {
+        if (!published && last == null) {
+            // Its heartbeat expired before this instance joined. It comes with the next repair, if the process has caches.
+            if (liveNanos >= group.giveUpNanos()) {
+                giveUp(ClearCause.SILENCE);
+            }
+        } else if (!published && !processes.listsSender()) {
             // A new process has removed the heartbeat, and has no caches so far.
             if (open) {
                 caches.clear(ClearCause.RESTART, name);
@@ -189,9 +206,9 @@ final class Peer {
                 && (processes.listsSender() || !last.sender().isKnown())) {
             open = false;
             wait = Wait.NOTHING;
-        } else if (!published && silentNanos(now) >= group.giveUpNanos()) {
+        } else if (!published && group.givesUp() && silentNanos(now) >= group.giveUpNanos()) {
             // The heartbeat has expired, as it does after a leap of the clock.
-            giveUp(ClearCause.SILENCE);
+            stopWaiting(ClearCause.SILENCE);
         } else {
             // This includes a new process whose heartbeat is outranked by one from a clock that was ahead.
             open |= last == null || !last.retired();

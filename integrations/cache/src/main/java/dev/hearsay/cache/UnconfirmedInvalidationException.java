@@ -11,12 +11,12 @@ public final class UnconfirmedInvalidationException extends RuntimeException imp
     private final boolean retryMayHelp;
 
     UnconfirmedInvalidationException(List<String> members, String reason, boolean retryMayHelp) {
-        super("invalidations were applied here, but not confirmed by " + members + ": " + reason);
+        super("invalidations were applied here, but not confirmed" + (members.isEmpty() ? "" : " by " + members) + ": " + reason);
         this.members = members.toArray(String[]::new);
         this.retryMayHelp = retryMayHelp;
     }
 
-    /** Returns the sorted names of the members that have not confirmed. Immutable. */
+    /** Returns the sorted names of the members that have not confirmed; none if this one is not ready. Immutable. */
     public List<String> members() {
         return List.of(members);
     }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.HearsayFailure;
+import dev.hearsay.api.Seeds;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -91,6 +92,19 @@ class ConfirmTest {
                 .orElseThrow();
         assertTrue(failure.mayHaveTakenEffect());
         assertFalse(failure.retryMayHelp());
+    }
+
+    @Test
+    void memberThatIsNotReadyCannotConfirm() {
+        sim.crash(0).isolate(0).restart(0).seeds(Seeds.of("n1"));
+        app.caches.set(0, app.builder(0).start());
+        app.change(0, 1);
+        assertTrue(app.caches.get(0).confirm().isCompletedExceptionally());
+        app.read(1, 2);
+        app.change(0, 2);
+        sim.heal().await(sim.cluster(0).ready(), ofSeconds(60));
+        sim.await(app.caches.get(0).confirm(), ofSeconds(1));
+        assertEquals(1, app.read(1, 2));
     }
 
     private UnconfirmedInvalidationException failedConfirmation() {

@@ -24,7 +24,7 @@ class PeerTest {
     private static final long HEARD = 100 * SECOND;
     private static final long SESSION = 7;
 
-    private final Group group = new Group(null, "group", 2 * SECOND, 60 * SECOND, () -> 0);
+    private final Group group = new Group(null, "group", 2 * SECOND, 60 * SECOND, false, () -> 0);
     private final LocalCaches caches = new LocalCaches(group);
     private final Entries<Integer, String> rows = new Entries<>(1, Caffeine.newBuilder());
     private final SimulatedClusters sim = SimulatedClusters.of(1).seed(1).start();

@@ -2,6 +2,7 @@ package dev.hearsay.experiment.survivable;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.Cluster;
 import dev.hearsay.experiment.Dice;
 import dev.hearsay.experiment.survivable.Script.Action;
 import dev.hearsay.experiment.survivable.Script.Fault;
@@ -29,7 +30,7 @@ public final class SurvivableRun {
     /** How long the operator waits for a replica to become ready. */
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-    /** The rest after a fault, before the ledger is compared. It exceeds the longest default, the cache's {@code give-up-after}. */
+    /** The rest after a fault, before the ledger is compared. It exceeds the minute for which a cache may be bypassed. */
     private static final Duration REST = Duration.ofSeconds(75);
 
     /** Longer than a request's timeout. */
@@ -49,6 +50,7 @@ public final class SurvivableRun {
     private final Dice dice;
     private final Map<Integer, Application> running = new TreeMap<>();
     private final StringBuilder history = new StringBuilder();
+    private final Set<String> powerless = new LinkedHashSet<>();
     private boolean serving;
     private boolean faultPending;
     private boolean outagePending;
@@ -156,6 +158,7 @@ public final class SurvivableRun {
         ledger.verifyHolders();
         running.values().forEach(Application::verify);
         ledger.topic().verifyConfirmations();
+        removeLostMember();
         ledger.beginFinalRound();
         verifyReads();
         // One request to each instance of the service.
@@ -166,6 +169,23 @@ public final class SurvivableRun {
         running.values().forEach(Application::verifyFinalRound);
         if (script.has(Trait.SCHEDULES)) {
             jobs.verifyProgress();
+        }
+    }
+
+    /** Caches wait for a machine without power, until the operator follows their condition's remedy. */
+    private void removeLostMember() {
+        for (int machine : running.keySet()) {
+            Cluster cluster = clusters.cluster(machine);
+            if (cluster.conditions().current().stream()
+                    .anyMatch(each -> each.name().equals("cache_degraded")
+                            && powerless.stream().anyMatch(each.detail()::contains))) {
+                note(machine, "forces the member without power to leave");
+                powerless.forEach(name -> {
+                    var unused = cluster.forceLeave(name, false);
+                });
+                clusters.run(CALLS_END);
+                return;
+            }
         }
     }
 
@@ -350,6 +370,7 @@ public final class SurvivableRun {
             }
             case POWER_OFF -> {
                 writeOff(victim);
+                powerless.add(clusters.cluster(victim).self().name());
                 clusters.powerOff(victim);
             }
             case PAUSE -> pause(victim, fault.lasts());

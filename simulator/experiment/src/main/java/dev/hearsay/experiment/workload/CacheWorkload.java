@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
  *
  * <ul>
  *   <li>at the writer, at once;
- *   <li>after {@code max-staleness}, at each reader that was recently in contact with the writer;
+ *   <li>after {@code max-staleness}, at each reader that has been in contact with the writer;
  *   <li>after the writer has left or was killed on a sound network, at each reader that listed it;
  *   <li>at the end, at all readers, if the writer still runs.
  * </ul>
@@ -29,8 +29,6 @@ import java.util.concurrent.CompletionStage;
  * A row that nobody changes must stay cached in a settled cluster.
  */
 public final class CacheWorkload implements WorkloadType {
-    private static final Duration GIVE_UP_AFTER = Duration.ofMinutes(1);
-
     /** Two instances that list each other for this long without a fault have exchanged heartbeats. */
     private static final Duration CONTACT = Duration.ofSeconds(5);
 
@@ -83,12 +81,10 @@ public final class CacheWorkload implements WorkloadType {
 
     private record Pair(int reader, int writer) {}
 
-    /** The latest span of undisturbed contact, and the end of the latest one that was long enough. */
-    private record Contact(Duration since, Duration proven) {}
+    /** The latest span of undisturbed contact, and whether any has been long enough. */
+    private record Contact(Duration since, boolean proven) {}
 
     private static final class Run implements WorkloadRun {
-        private static final Duration NEVER = GIVE_UP_AFTER.negated();
-
         private final Stage stage;
         private final Duration bound;
         private final boolean closeFirst;
@@ -141,7 +137,6 @@ public final class CacheWorkload implements WorkloadType {
                             .random(() -> ++sessions)
                             .spec("maximumSize=10000") // An expiry could hide a lost invalidation.
                             .maxStaleness(bound)
-                            .giveUpAfter(GIVE_UP_AFTER)
                             .group("group-" + group)
                             .start());
         }
@@ -189,7 +184,8 @@ public final class CacheWorkload implements WorkloadType {
             stage.after(Duration.ofSeconds(1), () -> {
                 Excuse excuse = Excuse.POOR_NETWORK
                         .when(stage.network().loss() > 0)
-                        .or(Conditions.sharedSlowLink(stage, since));
+                        .or(Conditions.sharedSlowLink(stage, since))
+                        .or(Excuse.ENDED.when(awaitsLostMachine(reader)));
                 if (stage.isDue(Promise.CACHE_HITS, since)
                         && regroupedAt.plus(CONTACT).compareTo(since) < 0
                         && stage.owes(Promise.CACHE_HITS, excuse)
@@ -197,6 +193,14 @@ public final class CacheWorkload implements WorkloadType {
                     throw stage.violation(reader, "a calm cache has lost a row that nobody changed");
                 }
             });
+        }
+
+        /** Nothing tells a machine without power from one that is cut off, until the operator does. */
+        private boolean awaitsLostMachine(Instance reader) {
+            return isReader(reader)
+                    && Objects.requireNonNull(caches.get(reader.id())).silentMembers().stream()
+                            .anyMatch(name -> stage.instances().stream()
+                                    .noneMatch(each -> each.name().equals(name)));
         }
 
         @Override
@@ -265,24 +269,24 @@ public final class CacheWorkload implements WorkloadType {
             for (Instance reader : readers()) {
                 for (Instance writer : instances) {
                     Pair pair = new Pair(reader.id(), writer.id());
-                    Contact known = contacts.getOrDefault(pair, new Contact(now, NEVER));
+                    Contact known = contacts.getOrDefault(pair, new Contact(now, false));
                     if (disturbed.contains(reader)
                             || disturbed.contains(writer)
                             || !stage.connectedSince(reader.machine(), writer.machine(), since)
                             || Conditions.unlisted(stage, reader, writer, since) != Excuse.NONE) {
                         known = new Contact(now, known.proven());
                     } else if (now.minus(known.since()).compareTo(CONTACT) >= 0) {
-                        known = new Contact(known.since(), now);
+                        known = new Contact(known.since(), true);
                     }
                     contacts.put(pair, known);
                 }
             }
         }
 
-        /** Returns whether the reader has heard the writer, and cannot have given it up. */
+        /** Returns whether the reader has heard the writer, however long ago. */
         private boolean inContact(Instance reader, Instance writer) {
             Contact contact = contacts.get(new Pair(reader.id(), writer.id()));
-            return contact != null && stage.now().minus(contact.proven()).compareTo(GIVE_UP_AFTER.minus(CONTACT)) < 0;
+            return contact != null && contact.proven();
         }
 
         private List<Instance> witnesses(Instance writer) {
