@@ -48,6 +48,8 @@ final class Peer {
     private boolean met;
     /** Since when the member list shows the peer as live; null while it does not. */
     private @Nullable Long liveSince;
+    /** Whether its heartbeat has vanished while it was not live, which only an expiry does. */
+    private boolean expired;
     /** A position that was confirmed before its heartbeat has arrived. */
     private @Nullable Confirmation pending;
 
@@ -162,11 +164,12 @@ final class Peer {
             caches.clear(ClearCause.RESTART, name);
         }
         liveSince = !isLive(member) ? null : liveSince == null ? (Long) now : liveSince;
+        expired = !published && (expired || liveSince == null);
         if (liveSince != null) {
             met = true;
             reviewLive(published, now - liveSince, now);
         } else if (member != null && member.status() == ClusterMember.Status.LEFT) {
-            reviewLeft(published, now);
+            reviewLeft(now);
         } else if (awaited()) {
             // A failed member may be cut off and still write. Presence tells when it has ended, or forgets it.
             if (silentNanos(now) >= group.giveUpNanos()
@@ -189,18 +192,18 @@ final class Peer {
     }
 
     private void reviewLive(boolean published, long liveNanos, long now) {
-        if (!published && last == null) {
-            // Its heartbeat expired before this instance joined. It comes with the next repair, if the process has caches.
+        if (!published && !processes.listsSender()) {
+            // A new process has no caches so far. After a long split, its heartbeat may also be on its way.
+            if (!expired || liveNanos >= group.giveUpNanos()) {
+                if (open || (expired && awaited())) {
+                    caches.clear(ClearCause.RESTART, name);
+                }
+                open = false;
+                wait = Wait.NOTHING;
+            }
             if (liveNanos >= group.giveUpNanos()) {
-                giveUp(ClearCause.SILENCE);
+                processes.settle();
             }
-        } else if (!published && !processes.listsSender()) {
-            // A new process has removed the heartbeat, and has no caches so far.
-            if (open) {
-                caches.clear(ClearCause.RESTART, name);
-            }
-            open = false;
-            wait = Wait.NOTHING;
         } else if (last != null
                 && last.retired()
                 && (processes.listsSender() || !last.sender().isKnown())) {
@@ -216,8 +219,9 @@ final class Peer {
         }
     }
 
-    private void reviewLeft(boolean published, long now) {
-        if (open || (published && processes.listsUnheard())) {
+    private void reviewLeft(long now) {
+        // From a clock that is far behind, a heartbeat has expired when it arrives.
+        if (open || processes.listsUnheard()) {
             await(Wait.LAST_HEARTBEAT, now);
             if (now - confirmedNanos >= group.stalenessNanos()) {
                 onGone(ClearCause.LEAVE, now);

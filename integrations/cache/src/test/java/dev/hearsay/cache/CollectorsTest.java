@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CollectorsTest {
     private final Instances app = new Instances(6, 1);
     private final SimulatedClusters sim = app.sim;
-    private final Group group = new Group(null, "default", 0, 0, () -> 0);
+    private final Group group = new Group(null, "default", 0, 0, false, () -> 0);
     private final List<Integer> ranked = rank(6);
     private final int writer = ranked.get(4);
     private final int reader = ranked.get(5);

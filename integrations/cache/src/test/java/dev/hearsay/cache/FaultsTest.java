@@ -88,12 +88,14 @@ class FaultsTest {
     }
 
     @Test
-    void a_sender_that_dies_unheard_is_noticed_and_later_given_up() {
+    void senderThatDiesUnheardIsAwaitedUntilItIsForcedToLeave() {
         changeUnheard();
         sim.powerOff(0).heal().run(Instances.BOUND);
         assertEquals(1, app.read(1, 1));
         assertEquals(List.of("n0"), app.caches.get(1).silentMembers());
         sim.run(ofSeconds(60));
+        assertFalse(app.keepsValues(1));
+        sim.await(sim.cluster(1).forceLeave("n0", false), ofSeconds(30));
         assertTrue(app.keepsValues(1));
     }
 
@@ -112,6 +114,7 @@ class FaultsTest {
 
     @Test
     void an_instance_that_was_given_up_is_heard_again() {
+        giveUpAfterAMinute();
         sim.isolate(0).run(ofSeconds(70));
         changeUnheard();
         sim.run(ofSeconds(10)).heal().awaitAgreement(ofSeconds(120));
@@ -121,6 +124,7 @@ class FaultsTest {
     @ParameterizedTest(name = "away for {0} ms")
     @ValueSource(ints = {70_000, 73_300, 76_600})
     void anInstanceThatWasGivenUpIsWaitedForFromItsReturn(int millis) {
+        giveUpAfterAMinute();
         sim.isolate(0).run(ofMillis(millis)).heal();
         sim.await(() -> sim.cluster(1).member("n0").orElseThrow().status().live(), ofSeconds(30));
         sim.isolate(0).run(ofMillis(1));
@@ -214,6 +218,12 @@ class FaultsTest {
         sim.run(ofSeconds(6));
         assertEquals(List.of("n0"), other.silentMembers());
         assertTrue(app.keepsValues(1));
+    }
+
+    private void giveUpAfterAMinute() {
+        app.caches.get(1).close();
+        app.caches.set(1, app.builder(1).giveUpAfter(ofSeconds(60)).start());
+        sim.run(ofSeconds(3));
     }
 
     private void changeUnheard() {

@@ -70,7 +70,7 @@ class HealthyOperationsTest {
     @ValueSource(ints = {0, 300, 650, 900})
     void twoPairsOfCollectorsThatLeaveInARowClearNothing(int millis) {
         Instances app = new Instances(7, 1);
-        Group group = new Group(null, "default", 0, 0, () -> 0);
+        Group group = new Group(null, "default", 0, 0, false, () -> 0);
         List<Integer> ranked = IntStream.range(0, 7)
                 .boxed()
                 .sorted(Comparator.comparingLong(node -> group.rank("n" + node)))
@@ -121,7 +121,7 @@ class HealthyOperationsTest {
         Instances app = new Instances(3, 1);
         Ticker clock = () -> app.sim.now().toNanos();
         Collector collector = new Collector(
-                new Group(app.sim.cluster(0), "default", ofSeconds(5).toNanos(), 0, clock), 1);
+                new Group(app.sim.cluster(0), "default", ofSeconds(5).toNanos(), 0, false, clock), 1);
         Position position = new Position(1, 0);
         long epoch = collector
                 .onReport("n1", new Report(0, 0, 0, position, List.of(), List.of()))

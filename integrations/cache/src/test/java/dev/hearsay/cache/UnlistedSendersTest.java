@@ -84,7 +84,7 @@ class UnlistedSendersTest {
             app.sim.heal().awaitAgreement(ofSeconds(60));
         }
         app.sim.run(ofSeconds(heals ? 5 : 30));
-        assertTrue(app.keepsValues(0));
+        assertEquals(heals, app.keepsValues(0));
     }
 
     @Test
@@ -92,9 +92,8 @@ class UnlistedSendersTest {
         Instances app = readerJoinsDuringASplit();
         stop(app.sim, 1);
         stop(app.sim, 2);
+        app.sim.run(ofSeconds(60));
         assertBoundHolds(app, 3);
-        app.sim.run(ofSeconds(30));
-        assertTrue(app.keepsValues(0));
     }
 
     @Test
@@ -173,8 +172,10 @@ class UnlistedSendersTest {
     @Test
     void endOfTheBoundIsLoggedEvenIfNothingIsCached() {
         Instances app = new Instances(3, SEED);
+        app.caches.get(0).close();
+        app.builder(0).giveUpAfter(ofSeconds(20)).start();
         try (LogLines log = new LogLines()) {
-            app.sim.crash(2).run(ofSeconds(15));
+            app.sim.run(ofSeconds(3)).powerOff(2).run(ofSeconds(25));
             assertTrue(log.contains("stops waiting for member 'n2'"), log::toString);
         }
     }
