@@ -46,7 +46,7 @@ final class Peer {
     private boolean open;
     /** Whether the member list has ever shown the peer as live, or a collector as awaited. */
     private boolean met;
-    /** Since when the member list shows the peer as live; null while it does not. */
+    /** Since when the member list shows the peer's process as live; null while it does not. */
     private @Nullable Long liveSince;
     /** Whether its heartbeat has vanished while it was not live, which only an expiry does. */
     private boolean expired;
@@ -160,10 +160,14 @@ final class Peer {
      */
     void review(@Nullable ClusterMember member, boolean published, long now) {
         gaps.fill(now);
+        if (member == null || !isLive(member)) {
+            liveSince = null;
+        } else if (liveSince == null || !processes.isListed(member)) {
+            liveSince = now;
+        }
         if (member != null && processes.replacesUnheard(member)) {
             caches.clear(ClearCause.RESTART, name);
         }
-        liveSince = !isLive(member) ? null : liveSince == null ? (Long) now : liveSince;
         expired = !published && (expired || liveSince == null);
         if (liveSince != null) {
             met = true;

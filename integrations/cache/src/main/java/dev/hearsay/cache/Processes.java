@@ -64,7 +64,7 @@ final class Processes {
         return unsettled && !hasHeard(listedId());
     }
 
-    private boolean isListed(ClusterMember member) {
+    boolean isListed(ClusterMember member) {
         return listed != null && listed.isSameProcess(member);
     }
 

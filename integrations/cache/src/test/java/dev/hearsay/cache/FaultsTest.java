@@ -96,6 +96,7 @@ class FaultsTest {
         sim.run(ofSeconds(60));
         assertFalse(app.keepsValues(1));
         sim.await(sim.cluster(1).forceLeave("n0", false), ofSeconds(30));
+        sim.run(ofSeconds(2));
         assertTrue(app.keepsValues(1));
     }
 

@@ -1,6 +1,5 @@
 package dev.hearsay.cache;
 
-import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
@@ -11,7 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Condition;
+import dev.hearsay.core.Config;
 import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +24,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Silence is not death: n2 is cut off from n0 and n1, and goes on writing. Heartbeats expire within an hour. */
 @Tag("slow")
 class LongSplitTest {
-    private final Instances app = new Instances(3, Long.getLong("hearsay.seed", 1));
+    private static final Duration FORGETS = ofMinutes(90);
+
+    private final Instances app = new Instances(SimulatedClusters.of(3)
+            .seed(Long.getLong("hearsay.seed", 1))
+            .config(Config.lan().toBuilder().reapFailedAfter(FORGETS).build()));
     private final SimulatedClusters sim = app.sim;
 
     private void assertBoundHoldsOnBothSides() {
@@ -72,6 +77,17 @@ class LongSplitTest {
         assertEquals(Optional.empty(), condition(0));
     }
 
+    @ParameterizedTest(name = "it rejects n2 at {0} members")
+    @ValueSource(ints = {1, 2})
+    void boundHoldsBehindAFirewallThatRejectsConnections(int members) {
+        var network = sim.run(ofSeconds(20)).simulation();
+        network.cuts().rejecting(network.nodes(0, members), network.nodes(2, 3));
+        assertBoundHoldsOnBothSides();
+        sim.run(ofMinutes(2));
+        assertBoundHoldsOnBothSides();
+        assertEquals(members == 1, app.keepsValues(0));
+    }
+
     @Test
     void soleInstanceOfItsSideWaitsAfterARestart() {
         app.caches.get(1).close();
@@ -91,18 +107,14 @@ class LongSplitTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"force-leave", "prune", "refusal", "restart", "a day"})
+    @ValueSource(strings = {"force-leave", "prune", "restart", "forgotten"})
     void waitForALostMachineEndsWithItsMember(String end) {
         sim.powerOff(2).run(ofMinutes(2));
         restart(1, 0);
         assertFalse(app.keepsValues(0) || app.keepsValues(1));
         switch (end) {
-            case "refusal" -> {
-                sim.restart(2);
-                sim.crash(2);
-            }
             case "restart" -> sim.await(sim.restart(2).join("n0"), ofSeconds(5));
-            case "a day" -> sim.run(ofHours(24));
+            case "forgotten" -> sim.run(FORGETS);
             default -> sim.await(sim.cluster(0).forceLeave("n2", end.equals("prune")), ofSeconds(30));
         }
         sim.run(ofSeconds(end.equals("restart") ? 70 : 10));
