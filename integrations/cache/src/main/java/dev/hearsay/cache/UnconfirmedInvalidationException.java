@@ -11,7 +11,8 @@ public final class UnconfirmedInvalidationException extends RuntimeException imp
     private final boolean retryMayHelp;
 
     UnconfirmedInvalidationException(List<String> members, String reason, boolean retryMayHelp) {
-        super("invalidations were applied here, but not confirmed" + (members.isEmpty() ? "" : " by " + members) + ": " + reason);
+        super("invalidations were applied here, but not confirmed" + (members.isEmpty() ? "" : " by " + members) + ": "
+                + reason);
         this.members = members.toArray(String[]::new);
         this.retryMayHelp = retryMayHelp;
     }

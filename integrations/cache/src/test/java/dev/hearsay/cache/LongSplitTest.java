@@ -67,7 +67,13 @@ class LongSplitTest {
         assertTrue(condition(0).orElseThrow().detail().contains("n2"));
         assertTrue(condition(0).orElseThrow().remedy().contains("force-leave"));
 
-        sim.heal().await(() -> sim.cluster(0).member("n2").filter(n2 -> n2.status().live()).isPresent(), ofMinutes(3));
+        sim.heal()
+                .await(
+                        () -> sim.cluster(0)
+                                .member("n2")
+                                .filter(n2 -> n2.status().live())
+                                .isPresent(),
+                        ofMinutes(3));
         sim.isolate(2).run(ofMinutes(2));
         assertBoundHoldsOnBothSides();
 

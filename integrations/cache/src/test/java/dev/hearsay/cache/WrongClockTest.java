@@ -87,11 +87,18 @@ class WrongClockTest {
             app.sim.run(ofSeconds(70)).await(app.sim.cluster(1).leave(), ofSeconds(30));
             app.read(0, 2);
 
-            app.sim.crash(1).setClock(1, ofSeconds(-seconds)).loss(0.3).restart(1).seeds(Seeds.of("n0"));
+            app.sim
+                    .crash(1)
+                    .setClock(1, ofSeconds(-seconds))
+                    .loss(0.3)
+                    .restart(1)
+                    .seeds(Seeds.of("n0"));
             app.caches.set(1, app.builder(1).start());
             app.change(1, 2);
             ClusterMember job = app.sim.cluster(1).self();
-            app.sim.run(ofMillis(seed % 5 * seed % 7 * 5)).await(app.sim.cluster(1).shutdown(), ofSeconds(60));
+            app.sim
+                    .run(ofMillis(seed % 5 * seed % 7 * 5L))
+                    .await(app.sim.cluster(1).shutdown(), ofSeconds(60));
             app.sim.crash(1).loss(0).run(ofSeconds(20));
 
             // A process that has reached nobody is lost with any clock.

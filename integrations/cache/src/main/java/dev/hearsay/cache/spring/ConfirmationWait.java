@@ -71,7 +71,8 @@ final class ConfirmationWait implements Runnable {
         onFailure(
                 failure instanceof TimeoutException
                         ? "no reply within " + timeout.toMillis() + " ms"
-                        : String.valueOf(NestedExceptionUtils.getMostSpecificCause(failure).getMessage()));
+                        : String.valueOf(NestedExceptionUtils.getMostSpecificCause(failure)
+                                .getMessage()));
     }
 
     synchronized long failures() {
@@ -95,7 +96,7 @@ final class ConfirmationWait implements Runnable {
                         .anyMatch(marker -> marker.getSimpleName().startsWith("NonBlocking"))
                 || StackWalker.getInstance()
                         .walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-                                .anyMatch(type ->
-                                        type.contains("io.netty.") || type.startsWith("kotlinx.coroutines.scheduling.")));
+                                .anyMatch(type -> type.contains("io.netty.")
+                                        || type.startsWith("kotlinx.coroutines.scheduling.")));
     }
 }

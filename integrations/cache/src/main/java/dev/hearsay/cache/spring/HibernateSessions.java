@@ -58,7 +58,8 @@ final class HibernateSessions {
     private final Method readOnly = contextType.getMethod("isDefaultReadOnly");
     private final Method setAllReadOnly = contextType.getMethod("setDefaultReadOnly", boolean.class);
     private final Method setReadOnly = contextType.getMethod("setReadOnly", Object.class, boolean.class);
-    private final Method listen = type("org.hibernate.Session").getMethod("addEventListeners", listenerType.arrayType());
+    private final Method listen =
+            type("org.hibernate.Session").getMethod("addEventListeners", listenerType.arrayType());
     private final Method flushMode = type("org.hibernate.Session").getMethod("getHibernateFlushMode");
     private final Method mutable = persisterType.getMethod("isMutable");
     private final Method rowCount = contextType.getMethod("getNumberOfManagedEntities");

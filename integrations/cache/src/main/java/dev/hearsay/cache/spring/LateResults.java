@@ -51,10 +51,11 @@ final class LateResults {
     }
 
     /** Returns a result that ends like the given one, once the call lets it. No thread waits. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The method's caller gets it.
     static Object follow(Object result, Call call) {
         if (result instanceof CompletableFuture<?> future) {
-            return future.handle((value, failure) -> call.onEnded(failure != null))
-                    .thenCompose(Function.identity())
+            return future.handle((value, failure) -> failure != null)
+                    .thenCompose(call::onEnded)
                     .thenCompose(ended -> future);
         }
         return Reactive.follow(result, call);

@@ -210,7 +210,8 @@ class SpringCacheTest {
                 default -> two.evictAfter(kind, change);
             };
 
-            Integer result = written.onErrorReturn(ArithmeticException.class, -1).block();
+            Integer result =
+                    written.onErrorReturn(ArithmeticException.class, -1).block();
 
             assertEquals(price, one.find(kind));
             assertEquals(kind.equals("empty") ? null : (Integer) (kind.endsWith("error") ? -1 : price), result);

@@ -737,8 +737,7 @@ class CommittedValuesTest {
     void aLargeSessionIsCheckedAtFewMissesAndStoresOnlyAtThose(boolean changed) {
         Row row = new Row();
         long first = (changed ? 1 : 2) * 1_000_000L;
-        bean(0, JdbcTemplate.class)
-                .update("INSERT INTO item (id) SELECT generate_series(?, ?)", first, first + 1999);
+        bean(0, JdbcTemplate.class).update("INSERT INTO item (id) SELECT generate_series(?, ?)", first, first + 1999);
 
         bean(0, Transaction.class).read(() -> {
             List<Item> items = bean(0, Shop.Rows.class)

@@ -22,7 +22,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /** A JPA provider that is not Hibernate. */
 @Tag("slow")
 class OtherProviderTest {
-    private final ApplicationContextRunner application = new ApplicationContextRunner().withUserConfiguration(Beans.class);
+    private final ApplicationContextRunner application =
+            new ApplicationContextRunner().withUserConfiguration(Beans.class);
 
     static class Beans {
         @Bean
