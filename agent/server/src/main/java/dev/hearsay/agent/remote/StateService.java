@@ -114,6 +114,13 @@ public final class StateService {
         return view instanceof EntriesView entries ? entries.eachName(type) : view.names(type).stream();
     }
 
+    /** Returns how many collections of a type there are. */
+    public static int countNames(StateView view, StateType type) {
+        return view instanceof EntriesView entries
+                ? entries.countNames(type)
+                : view.names(type).size();
+    }
+
     /** Returns how many facts, keys, elements or values there are in a collection; a counter has one. */
     public static int size(StateView view, StateType type, String collection) {
         return switch (type) {

@@ -5,11 +5,9 @@ import dev.hearsay.api.internal.DeferredJoin.Gates;
 import dev.hearsay.wire.Trailer;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Listeners are never held, because later beans and runners read what they write.
  */
 public final class Serving {
-    /** The request that asks a caller whether its application is starting. A failure counts as no. */
-    public static final String IS_STARTING = "hearsay.starting";
-
     /** The least time between two doubts, so that handlers which keep failing cannot flood the database with checks. */
     private static final long TRUST_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -37,10 +32,16 @@ public final class Serving {
     public enum State {
         /** The application takes all work. */
         READY,
-        /** It is built, but leaves its entities to ready members. */
+        /** It has started, but leaves its entities to ready members. */
         UNREADY,
+        /** It takes calls, but has not finished its start. */
+        BUILT,
         /** A framework is still building it. */
-        STARTING
+        STARTING;
+
+        public boolean isStarting() {
+            return this == BUILT || this == STARTING;
+        }
     }
 
     private final FeatureContext context;
@@ -59,7 +60,7 @@ public final class Serving {
 
     public State state() {
         if (isStarting()) {
-            return State.STARTING;
+            return takesCalls() ? State.BUILT : State.STARTING;
         }
         return acceptsTraffic ? State.READY : State.UNREADY;
     }
@@ -107,22 +108,6 @@ public final class Serving {
         }
         return Optional.empty();
     }
-
-    // ---- until the callers are gone
-
-    public byte[] answer() {
-        return new byte[0];
-    }
-
-    public void askIfStarting(String caller, Consumer<Boolean> action) {
-        context.loop().command(() -> action.accept(true));
-    }
-
-    public boolean servesStarts() {
-        return takesCalls();
-    }
-
-    public void serveIfStillOpen(List<CompletableFuture<?>> calls, Runnable serve) {}
 
     // ---- readiness
 

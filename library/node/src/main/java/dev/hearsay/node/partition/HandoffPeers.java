@@ -361,7 +361,7 @@ final class HandoffPeers {
     private boolean isStarting(ClusterMember member) {
         return !member.name().equals(self)
                 && isRunning(member.name())
-                && HoldsTag.state(member) == Serving.State.STARTING;
+                && HoldsTag.state(member).isStarting();
     }
 
     /** Such a member may have left the map, and still hold entities. */

@@ -18,9 +18,11 @@ import java.util.stream.Stream;
  * <p>An owner that is not ready adds a mark to the list, such as {@code !unready}. No escaped name looks like that.
  */
 final class HoldsTag {
-    // Room is reserved for the longer mark, STARTING.
     private static final String UNREADY = "!unready";
     private static final String STARTING = "!starting";
+
+    /** The longest mark, for which room is reserved. 0.9.0 reads it as {@link #STARTING}. */
+    private static final String BUILT = STARTING + "+";
 
     private HoldsTag() {}
 
@@ -34,7 +36,7 @@ final class HoldsTag {
     static Serving.State state(ClusterMember member) {
         String list = member.tags().getOrDefault(Partitions.HOLDS_TAG, "");
         if (list.startsWith(STARTING)) {
-            return Serving.State.STARTING;
+            return list.startsWith(BUILT) ? Serving.State.BUILT : Serving.State.STARTING;
         }
         return list.startsWith(UNREADY) ? Serving.State.UNREADY : Serving.State.READY;
     }
@@ -44,6 +46,7 @@ final class HoldsTag {
         Stream<String> mark = switch (state) {
             case READY -> Stream.empty();
             case UNREADY -> Stream.of(UNREADY);
+            case BUILT -> Stream.of(BUILT);
             case STARTING -> Stream.of(STARTING);
         };
         String list = Stream.concat(mark, names.map(HoldsTag::escape).sorted()).collect(Collectors.joining(","));

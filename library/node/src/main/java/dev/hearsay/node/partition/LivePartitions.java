@@ -254,7 +254,7 @@ final class LivePartitions implements Partitions {
         return participation.isHeld() ? Arrival.Stage.HELD : node.arrival();
     }
 
-    /** On the loop: a start waits for these partitions, so this member acquires its share even if it is starting too. */
+    /** On the loop: a call waits for these partitions, so this member acquires its share before the end of its start. */
     void onNeeded() {
         if (participation.need()) {
             onMembersChanged();
@@ -341,6 +341,9 @@ final class LivePartitions implements Partitions {
 
     @Override
     public CompletableFuture<Void> loaded() {
+        if (handoff != null) {
+            node.refuseOwnBuilder(name);
+        }
         host.context().lifecycle().beginJoin();
         CompletableFuture<Void> result = host.promises().make();
         host.loop().command(() -> {
@@ -353,7 +356,9 @@ final class LivePartitions implements Partitions {
     }
 
     private void checkLoads() {
-        onNeeded();
+        if (participation.await()) {
+            onMembersChanged();
+        }
         if (closed || leaving) {
             failLoads(Verdict.REFUSED, "are closed, or their member is shutting down");
         } else if (handoff != null && owned().stream().anyMatch(handoff::hasFailedToLoad)) {
@@ -375,7 +380,8 @@ final class LivePartitions implements Partitions {
     private boolean isLoaded() {
         return node.arrival() == Arrival.Stage.ARRIVED
                 && !scheduled
-                && (handoff == null || owned().stream().allMatch(handoff::isLoaded));
+                && (handoff == null
+                        || (!participation.isHeld() && owned().stream().allMatch(handoff::isLoaded)));
     }
 
     @Override
@@ -401,6 +407,7 @@ final class LivePartitions implements Partitions {
         requireNonNull(key, "key is null");
         requireNonNull(type, "type is null");
         requireNonNull(payload, "payload is null");
+        node.refuseOwnBuilder(name);
         host.context().lifecycle().beginJoin();
         // A key has no owner before the join, which may outlast the request's timeout.
         host.context().lifecycle().awaitJoin();

@@ -63,6 +63,9 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     /** The closed maps among holders that still hand over, the earliest first. */
     private final List<LivePartitions> closing = new ArrayList<>();
 
+    /** The refusals of the builder's calls to maps that this member did not run at the time, by name. */
+    private final Map<String, IllegalStateException> calledEarly = new ConcurrentHashMap<>();
+
     private boolean withdrawn;
     private CompletableFuture<Void> moved = CompletableFuture.completedFuture(null);
     private long lastCallbacksNanos = Long.MAX_VALUE;
@@ -114,6 +117,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
                                         + "' hand over on this member already: each map must have its own name(...)");
             }
             if (handoff != null) {
+                refuseIfCalledEarly(name);
                 reserveTagsFor(partitions);
             }
             if (partitions.isListedInTag()) {
@@ -123,7 +127,6 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
             open.add(partitions);
             if (handoff != null) {
                 host.loop().execute(() -> install(name, handoff));
-                partitions.participation().acquireIfAwaited(partitions::onMembersChanged);
                 if (registered.add(name)) {
                     register(name);
                 }
@@ -133,6 +136,29 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
             }
         }
         host.loop().execute(partitions::onMembersChanged);
+    }
+
+    /**
+     * Any thread. Refuses a call from the thread that builds the application to a map that this member runs. Other members could
+     * serve it, but not if all start together. If the map is built only later, that fails instead.
+     */
+    void refuseOwnBuilder(String name) {
+        if (serving.isStarting()) {
+            serving.refusalOfBuilder(() -> "a call to this member's own " + new Subject(name))
+                    .ifPresent(refusal -> {
+                        if (open.stream().anyMatch(each -> each.handsOver(name))) {
+                            throw refusal;
+                        }
+                        calledEarly.putIfAbsent(name, refusal);
+                    });
+        }
+    }
+
+    private void refuseIfCalledEarly(String name) {
+        IllegalStateException refusal = calledEarly.remove(name);
+        if (refusal != null && serving.refusalOfBuilder(() -> name).isPresent()) {
+            throw refusal;
+        }
     }
 
     private void reserveTagsFor(LivePartitions added) {
@@ -154,7 +180,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         maps.forEach(each -> (each.isAmongHolders() ? listed : unlisted).add(each.name()));
         Map<String, String> tags = new TreeMap<>();
         if (!listed.isEmpty() || !unlisted.isEmpty()) {
-            HoldsTag.put(tags, Serving.State.STARTING, listed.stream());
+            HoldsTag.put(tags, Serving.State.BUILT, listed.stream());
             unlisted.forEach(name -> tags.put(closedTag(name), "1"));
             // This is enough for the tag of a leave, or to move any one name from the list to a tag of its own.
             tags.put(closedTag(""), "11");
@@ -189,17 +215,13 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
                         serving.isStarting() ? onEarlyRequest(name, request) : handoff.onRequest(request));
     }
 
-    /** A caller that is turned away tries again, until this start has ended or another member has the key. */
+    /** A caller that is turned away tries again, until this application is built or another member has the key. */
     private CompletableFuture<byte[]> onEarlyRequest(String name, Request<byte[]> request) {
-        CompletableFuture<Boolean> decision = new CompletableFuture<>();
-        serving.askIfStarting(request.from(), decision::complete);
-        return decision.thenCompose(fromStart -> {
-            if (!fromStart || !serving.servesStarts()) {
-                return CompletableFuture.completedFuture(KeyCall.Outcome.ELSEWHERE.reply(""));
-            }
-            hosted().filter(each -> each.name().equals(name)).forEach(LivePartitions::onNeeded);
-            return requireNonNull(handoffs.get(name)).onRequest(request);
-        });
+        if (!serving.takesCalls()) {
+            return CompletableFuture.completedFuture(KeyCall.Outcome.ELSEWHERE.reply(""));
+        }
+        hosted().filter(each -> each.name().equals(name)).forEach(LivePartitions::onNeeded);
+        return requireNonNull(handoffs.get(name)).onRequest(request);
     }
 
     private void handle(

@@ -4,7 +4,6 @@ import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.node.feature.Serving;
 import dev.hearsay.node.feature.Serving.State;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Decides whether this member takes part in one map with a handoff: <b>it stands back while the map has a member in a
@@ -13,20 +12,17 @@ import java.util.concurrent.TimeUnit;
  * <p>Each member decides for itself, and says so in tags that every release understands. So all members compute the same
  * map. If the last ready owners stand back together, each finds the map empty and returns, while callers retry.
  *
- * <p>A starting member that takes part acquires nothing until a start needs the partitions. Runs on the loop, unless stated
- * otherwise.
+ * <p>A starting member that takes part acquires nothing until it is built and a call needs the partitions. Runs on the
+ * loop, unless stated otherwise.
  */
 final class Participation {
-    /** Long enough for a handoff, and short enough for the requests that are turned away meanwhile: half of their timeout. */
-    private static final long VISIT_NANOS = TimeUnit.SECONDS.toNanos(5);
-
     private final Host host;
     private final Serving serving;
     private final boolean entities;
     private State state = State.READY;
     private boolean standsBack;
     private boolean needed;
-    private boolean visiting;
+    private volatile boolean awaited;
 
     /** Any thread. */
     Participation(Host host, String name) {
@@ -37,6 +33,9 @@ final class Participation {
     }
 
     private State currentState() {
+        if (awaited && serving.takesCalls()) {
+            return State.READY;
+        }
         return entities || serving.isStarting() ? serving.state() : State.READY;
     }
 
@@ -54,7 +53,7 @@ final class Participation {
         State stateBefore = state;
         boolean stoodBack = standsBack;
         state = currentState();
-        standsBack = !visiting && hasBetterMember(map, state);
+        standsBack = hasBetterMember(map, state);
         needed &= !standsBack;
         return state != stateBefore || standsBack != stoodBack;
     }
@@ -73,25 +72,14 @@ final class Participation {
                         .anyMatch(member -> HoldsTag.state(member).compareTo(own) < 0);
     }
 
-    /** Takes part for a while, even beside better members, if the start seems to wait for {@code onAcquire}. Any thread. */
-    void acquireIfAwaited(Runnable onChange) {
-        if (!entities && serving.isStarting()) {
-            var mayRun = serving.mayRun();
-            host.loop()
-                    .command(() -> host.context().lifecycle().when(mayRun, () -> {
-                        needed = true;
-                        visit(true, onChange);
-                        host.loop().schedule(() -> visit(false, onChange), VISIT_NANOS);
-                    }));
-        }
+    /** The application waits for its share, so the member takes part as soon as it is built. Returns whether that is news. */
+    boolean await() {
+        boolean news = serving.isStarting() && !awaited;
+        awaited |= news;
+        return news;
     }
 
-    private void visit(boolean begins, Runnable onChange) {
-        visiting = begins;
-        onChange.run();
-    }
-
-    /** A start waits for these partitions. Returns whether that is news. */
+    /** A call waits for these partitions. Returns whether that is news. */
     boolean need() {
         boolean news = serving.isStarting() && !needed;
         needed = true;
@@ -100,6 +88,6 @@ final class Participation {
 
     /** Returns whether the member must acquire nothing, even if a map still names it. */
     boolean isHeld() {
-        return standsBack || (serving.isStarting() && !needed);
+        return standsBack || !serving.takesCalls() || (state.isStarting() && !needed);
     }
 }

@@ -12,7 +12,6 @@ import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.feature.NodeLifecycle;
-import dev.hearsay.node.feature.Serving;
 import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Link;
 import dev.hearsay.node.link.LinkCount;
@@ -41,14 +40,13 @@ final class IncomingCalls {
     private final InFlight inFlight;
     private final NodeLifecycle lifecycle;
     private final HandlerFailures failures;
-    private final OutgoingCalls outgoing;
     private final Reunions reunions;
     private final Map<String, Handler<?, ?>> handlers = new ConcurrentHashMap<>();
     private final Map<Key, Call<?, ?>> unanswered = new LinkedHashMap<>();
 
     private final Map<Sequence, SerialQueue> sequences = new HashMap<>();
 
-    /** The calls that wait for the application's start, in their order of arrival. They count as in flight. */
+    /** The calls that wait until the application is built, in their order of arrival. They count as in flight. */
     private final List<Call<?, ?>> held = new ArrayList<>();
 
     /** Likewise, the calls that wait until this member has caught up with their caller; see {@link Reunions}. */
@@ -78,10 +76,8 @@ final class IncomingCalls {
             Callbacks callbacks,
             HandlerFailures failures,
             NodeLifecycle lifecycle,
-            OutgoingCalls outgoing,
             Reunions reunions) {
         this.reunions = reunions;
-        this.outgoing = outgoing;
         this.links = links;
         this.lifecycle = lifecycle;
         this.failures = failures;
@@ -142,7 +138,7 @@ final class IncomingCalls {
     }
 
     private void admit(Call<?, ?> call) {
-        if (lifecycle.serving().isStarting()
+        if (!lifecycle.serving().takesCalls()
                 && !Interception.isInternal(call.handler.type().name())) {
             hold(call);
         } else {
@@ -171,21 +167,11 @@ final class IncomingCalls {
         held.add(call);
         if (lifecycle.phase().departing()) {
             refuseHeld();
-            return;
         }
-        Serving serving = lifecycle.serving();
-        Runnable serve =
-                () -> take(held, each -> each.from().equals(call.from())).forEach(this::dispatch);
-        serving.askIfStarting(call.from(), fromStart -> {
-            if (fromStart) {
-                lifecycle.when(serving::servesStarts, serve);
-            }
-        });
-        serving.serveIfStillOpen(outgoing.openTo(call.from()), serve);
     }
 
     void onServingChanged() {
-        if (!lifecycle.serving().isStarting()) {
+        if (lifecycle.serving().takesCalls()) {
             take(held, any -> true).forEach(this::dispatch);
         }
     }

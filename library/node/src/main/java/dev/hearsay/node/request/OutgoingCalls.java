@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -138,14 +137,6 @@ final class OutgoingCalls {
             cancelTimer.run();
         }
         calls().toList().forEach(Call::end);
-    }
-
-    /** Returns the results of the application's open calls to that member. */
-    List<CompletableFuture<?>> openTo(String member) {
-        return calls().filter(call -> call.member.equals(member))
-                .filter(call -> Requests.isApplications(call.name))
-                .<CompletableFuture<?>>map(call -> call.result)
-                .toList();
     }
 
     private Stream<Call<?>> calls() {

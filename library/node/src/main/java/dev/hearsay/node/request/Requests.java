@@ -45,6 +45,8 @@ public final class Requests implements HandsOver, Links.Receiver {
     private final IncomingCalls incoming;
     private final HandlerFailures failures;
     private final Reunions reunions;
+    private final Serving serving;
+    private final String self;
 
     /**
      * Starts nothing. Any thread.
@@ -59,10 +61,10 @@ public final class Requests implements HandsOver, Links.Receiver {
         this.outgoing = new OutgoingCalls(links, newInFlight(context), context.promises(), this, reunions);
         this.failures = new HandlerFailures(links);
         this.incoming = new IncomingCalls(
-                links, newInFlight(context), context.callbacks(), failures, context.lifecycle(), outgoing, reunions);
-        Serving serving = context.lifecycle().serving();
+                links, newInFlight(context), context.callbacks(), failures, context.lifecycle(), reunions);
+        this.self = context.name();
+        this.serving = context.lifecycle().serving();
         serving.observe(incoming::onServingChanged);
-        register(RequestType.of(Serving.IS_STARTING), request -> CompletableFuture.completedFuture(serving.answer()));
         register(RequestType.ECHO, request -> CompletableFuture.completedFuture(request.payload()));
         register(RequestType.of(Reunions.MISSED), request -> CompletableFuture.completedFuture(Frame.EMPTY));
         context.loop().command(reunions::begin);
@@ -89,7 +91,17 @@ public final class Requests implements HandsOver, Links.Receiver {
 
     /** See {@link Cluster#request}. Any thread. */
     public <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload) {
+        refuseOwnBuilder(member, type);
         return interception.send(type.name(), headers -> request(member, type, headers, payload));
+    }
+
+    private void refuseOwnBuilder(String member, RequestType<?, ?> type) {
+        if (serving.isStarting() && self.equals(member) && !Interception.isInternal(type.name())) {
+            serving.refusalOfBuilder(() -> "request '" + type.name() + "' to this member itself")
+                    .ifPresent(refusal -> {
+                        throw refusal;
+                    });
+        }
     }
 
     /** Sends a request that has passed the {@link Interception}. Any thread. */
@@ -104,6 +116,7 @@ public final class Requests implements HandsOver, Links.Receiver {
             Collection<String> members, int needed, RequestType<Q, R> type, Q payload) {
         Set<String> distinct = new LinkedHashSet<>(members);
         distinct.forEach(member -> requireNonNull(member, "a name in members is null"));
+        distinct.forEach(member -> refuseOwnBuilder(member, type));
         if (needed < 1) {
             throw new IllegalArgumentException("needed is " + needed + ": must be at least 1");
         }

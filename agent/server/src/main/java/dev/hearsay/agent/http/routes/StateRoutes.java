@@ -141,7 +141,7 @@ final class StateRoutes {
         for (StateType type : StateType.values()) {
             types.add(new TypeBody(
                     type.text(),
-                    (int) StateService.names(view, type).count(),
+                    StateService.countNames(view, type),
                     StateService.names(view, type)
                             .limit(limit)
                             .map(name -> new CollectionBody(name, StateService.size(view, type, name)))

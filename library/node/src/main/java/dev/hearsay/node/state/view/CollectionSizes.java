@@ -142,6 +142,18 @@ public final class CollectionSizes {
         return sizes.getOrDefault(EntryId.first(kind, name), Size.EMPTY).at(wallMillis);
     }
 
+    /** Returns how many collections of a kind have a key at that time. */
+    int collections(int kind, long wallMillis) {
+        int count = sizes.subMap(EntryId.first(kind, ""), EntryId.first(kind + 1, ""))
+                .size();
+        for (End first : firstEnds.headSet(new End(wallMillis, null), true)) {
+            if (first.key != null && first.key.kind() == kind && of(kind, first.key.collection(), wallMillis) == 0) {
+                count--;
+            }
+        }
+        return count;
+    }
+
     /** Returns the number of keys in all collections, expired or not. */
     int keys() {
         return keys;

@@ -211,6 +211,17 @@ public final class EntriesView implements StateView {
         return millis;
     }
 
+    /** Returns how many {@link #names} a type has. Only facts are visited for that. */
+    public int countNames(StateType type) {
+        if (type == StateType.FACT) {
+            return names(type).size();
+        }
+        long reserved = Stream.of(ReservedMaps.TOPIC_ENDS, ReservedMaps.HISTORY)
+                .filter(name -> type == StateType.MAP && size(StateKind.MAP, name) > 0)
+                .count();
+        return sizes.collections(type.kind(), wallMillis) - (int) reserved;
+    }
+
     /** Returns how many keys or elements a collection has. */
     public int size(int kind, String name) {
         return sizes.of(kind, name, wallMillis);

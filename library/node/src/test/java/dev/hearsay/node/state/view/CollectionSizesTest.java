@@ -41,6 +41,8 @@ class CollectionSizesTest {
             assertEquals(keys, sizes.of(StateKind.MAP, "c", now), "step " + step);
             assertEquals(elements, sizes.of(StateKind.SET, "c", now), "step " + step);
             assertEquals(keys + elements, sizes.total(now), "step " + step);
+            assertEquals(Math.min(1, keys), sizes.collections(StateKind.MAP, now), "step " + step);
+            assertEquals(Math.min(1, elements), sizes.collections(StateKind.SET, now), "step " + step);
         }
     }
 }
