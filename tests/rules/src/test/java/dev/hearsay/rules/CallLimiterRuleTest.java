@@ -36,7 +36,7 @@ class CallLimiterRuleTest {
             # Stops and releases are never refused.
             NodeShutdown.command NodePartitions.handOver NodeLeases.resign NodeServices.remove
             # These continue a call that has been admitted, or has ended.
-            RegisterUpdates.write Promises.run NodeSharedState.onceReadable
+            RegisterUpdates.write Promises.run NodeSharedState.onceReadable FeatureContext.whenDone
             # These have no payload, and wait for an event or for other members. The loop's queue is the least of their wait.
             NodeLifecycle.ready NodeLeases.ready LivePartitions.loaded LoopTime.after
             NodeCooldowns.confirm Joins.join NodePool.isGone NodeConditions.examinePool

@@ -82,7 +82,7 @@ final class Sample {
     private static Set<String> joinedAddresses(Stream<SeedOutcome> seeds) {
         return seeds.filter(seed -> seed.kind() == SeedAnswer.JOINED)
                 .map(seed -> seed.result().address())
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** If any member has state for this one, only those count. */

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -126,7 +127,8 @@ final class Survey {
     void update(List<SeedOutcome> seeds, boolean blocked) {
         metAt = sample.members().isEmpty() ? loop.nanoTime() : metAt;
         if (sample.update(seeds)) {
-            Set<String> kept = withNeighbor(sample.members()).map(Member::name).collect(Collectors.toSet());
+            Set<String> kept =
+                    withNeighbor(sample.members()).map(Member::name).collect(Collectors.toCollection(TreeSet::new));
             List.copyOf(contacts.values()).stream()
                     .filter(contact -> !kept.contains(contact.process.name()) || hasRestarted(contact.process))
                     .forEach(this::drop);

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.message.RequestType;
-import dev.hearsay.node.request.Replies;
+import dev.hearsay.node.callback.Replies;
 import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.Arrays;
 

@@ -10,6 +10,7 @@ import dev.hearsay.api.message.RequestException;
 import dev.hearsay.api.message.RequestTimeoutException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.callback.Replies;
 import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Link;
 import dev.hearsay.node.link.LinkCount;

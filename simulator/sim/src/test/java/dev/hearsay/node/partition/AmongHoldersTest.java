@@ -124,7 +124,7 @@ class AmongHoldersTest {
     @SimulatedTest(nodes = 1, seeds = 1)
     void buildFailsIfTheTagsHaveNoRoom(SimulatedClustersBuilder builder) {
         Cluster member =
-                builder.tags(node -> Map.of("notes", "x".repeat(400))).start().cluster(0);
+                builder.tags(node -> Map.of("notes", "x".repeat(399))).start().cluster(0);
         named(member, "a".repeat(30)).onAcquireWithoutData(partition -> {}).build();
 
         Partitions.Builder second = named(member, "b".repeat(40)).onAcquireWithoutData(partition -> {});

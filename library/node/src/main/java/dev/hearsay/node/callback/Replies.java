@@ -1,4 +1,4 @@
-package dev.hearsay.node.request;
+package dev.hearsay.node.callback;
 
 import dev.hearsay.api.Codec;
 import org.jspecify.annotations.Nullable;
