@@ -40,6 +40,7 @@ class CallLimiterRuleTest {
             # These have no payload, and wait for an event or for other members. The loop's queue is the least of their wait.
             NodeLifecycle.ready NodeLeases.ready LivePartitions.loaded LoopTime.after
             NodeCooldowns.confirm Joins.join NodePool.isGone NodeConditions.examinePool
+            NodeJobOffers.isLeftToAnother
             """;
 
     private final Set<JavaCodeUnit> visited = new HashSet<>();

@@ -1,6 +1,5 @@
 package dev.hearsay.node.lease;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster.Subscription;
@@ -9,6 +8,7 @@ import dev.hearsay.api.internal.JobOffers;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
+import dev.hearsay.core.Fnv;
 import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
@@ -21,8 +21,6 @@ import dev.hearsay.node.feature.ReservedFacts;
 import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.wire.binary.BinaryReader;
 import dev.hearsay.wire.binary.BinaryWriter;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -100,13 +98,7 @@ public final class NodeJobOffers implements JobOffers, Feature {
     }
 
     private static long hash(String job) {
-        try {
-            return new BinaryReader(
-                            "a hash", MessageDigest.getInstance("SHA-256").digest(job.getBytes(UTF_8)))
-                    .i64();
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JVM has SHA-256", e);
-        }
+        return Fnv.text(Fnv.START, job);
     }
 
     // ---- what frameworks call
