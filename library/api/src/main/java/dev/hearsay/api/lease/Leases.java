@@ -45,8 +45,9 @@ import java.util.function.Consumer;
  * Nothing may be null. A name has 1 to {@value #MAX_NAME_BYTES}
  * bytes of UTF-8, or the call throws {@link IllegalArgumentException}. The methods for leases throw
  * {@link IllegalStateException} if the member has no voters. Futures fail with {@link LeaseException} at a limit, and with
- * {@link IllegalStateException} when the member closes. Cancelling the future of a lock withdraws the request, and a {@code get}
- * on it that times out or is interrupted cancels it. Neither holds for a future that is derived from it.
+ * {@link IllegalStateException} when the member closes. A request is withdrawn if its future, or one that is chained to it, is
+ * cancelled or times out first, or a {@code get} on it is interrupted. A {@code copy()} is exempt, and so is a future that only
+ * waits for it, as that of {@code allOf}.
  */
 public interface Leases {
     /** How long a vote for a lease lasts, and how long a voter abstains after its start, by default. */
@@ -225,7 +226,7 @@ public interface Leases {
     /**
      * Completes when this member can vote, the maximum term after its start, or at once if it is no voter. A rolling restart
      * that waits for this does not disturb the holders. A voter that sees no majority also awaits a join that is under way.
-     * A voter with a new address waits up to a minute more, until another voter lists that address.
+     * A voter with a new address waits up to a minute more, until the other voters list that address.
      */
     CompletableFuture<Void> ready();
 

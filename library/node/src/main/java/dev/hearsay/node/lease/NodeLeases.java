@@ -276,7 +276,7 @@ public final class NodeLeases implements Leases, HandsOver {
             }
         });
         if (result instanceof AwaitedFuture<T> awaited) {
-            awaited.cancelWhenAbandoned();
+            awaited.cancelWhenAbandoned(() -> loop.command(() -> driver.release(id)));
         }
         Requester requester = new Requester() {
             @Override

@@ -25,7 +25,7 @@ public final class VirtualFuture<T> extends AwaitedFuture<T> {
 
     /** A dependent future can outlive this future's process, because {@code thenCompose} may continue in another. */
     @Override
-    public <U> CompletableFuture<U> newIncompleteFuture() {
+    protected <U> CompletableFuture<U> newChained() {
         return new VirtualFuture<>(waits, () -> true);
     }
 

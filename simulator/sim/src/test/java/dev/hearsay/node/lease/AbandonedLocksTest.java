@@ -10,6 +10,8 @@ import dev.hearsay.api.lease.Grant;
 import dev.hearsay.api.lease.LeaseException;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
@@ -88,5 +90,48 @@ class AbandonedLocksTest {
 
         assertTrue(waiter.isCancelled());
         clusters.await(lock(1, claim), ofSeconds(1));
+    }
+
+    @ParameterizedTest(name = "claim: {0}, {1}")
+    @CsvSource({"false, get", "false, cancel", "false, fail", "false, complete", "true, get", "true, fail"})
+    void givingUpAChainedFutureWithdrawsTheRequest(boolean claim, String how) {
+        Grant holder = clusters.await(lock(0, claim), ofSeconds(1));
+        CompletableFuture<Long> chained = lock(3, claim).thenApply(List::of).thenApply(all -> all.get(0).token());
+        switch (how) {
+            case "get" -> assertThrows(TimeoutException.class, () -> chained.get(1, SECONDS));
+            case "cancel" -> chained.cancel(false);
+            case "fail" -> chained.completeExceptionally(new TimeoutException());
+            default -> chained.complete(0L);
+        }
+        holder.close();
+        clusters.run(ofSeconds(1));
+
+        clusters.await(lock(1, claim), ofSeconds(1));
+    }
+
+    @ParameterizedTest(name = "claim: {0}")
+    @ValueSource(booleans = {false, true})
+    void aCopyCanBePolled(boolean claim) {
+        Grant holder = clusters.await(lock(0, claim), ofSeconds(1));
+        CompletableFuture<Grant> copy = lock(3, claim).thenApply(Grant.class::cast).copy();
+        assertThrows(TimeoutException.class, () -> copy.get(1, SECONDS));
+        holder.close();
+
+        assertTrue(clusters.await(copy, ofSeconds(1)).isHeld());
+    }
+
+    @ParameterizedTest(name = "claim: {0}")
+    @ValueSource(booleans = {false, true})
+    void aTimeoutDuringTheWorkLeavesTheLockToIt(boolean claim) {
+        List<Grant> granted = new ArrayList<>();
+        CompletableFuture<Object> work = lock(3, claim).thenCompose(grant -> {
+            granted.add(grant);
+            return new CompletableFuture<>();
+        });
+        assertThrows(TimeoutException.class, () -> work.get(1, SECONDS));
+        work.cancel(false);
+        clusters.run(ofSeconds(1));
+
+        assertTrue(granted.get(0).isHeld());
     }
 }
