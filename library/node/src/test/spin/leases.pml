@@ -8,14 +8,16 @@
  *
  * - A message that was once sent may be taken at any later time, any number of times, or never. A refusal is a loss,
  *   also one of Lines.java.
- * - A candidate gives up at any moment, as in a release or a crash. All its earlier attempts are one, OLD, whose
- *   proposals and releases stay in the network for ever.
+ * - A candidate gives up at any moment, as in a release or a crash, and its votes end at once. Votes for earlier attempts
+ *   are left out, because they only cause refusals.
+ * - A voter agrees to a renewal beside a vote with any token.
  * - A candidate proposes any token, and each voter's wall clock jumps forward on its own.
  *
  * It allows less in one respect: a candidate counts only its latest round. LeaseSeedsTest covers rounds that overlap.
  *
  * Time passes in ticks of true time. A holder's slow clock stretches its hold to HOLD ticks, and a voter's fast clock
- * takes up to DRIFT ticks from its TERM. The five faults below, and -DDRIFT=2, must each break an assertion.
+ * takes up to DRIFT ticks from its TERM. An attempt wins within WIN ticks or never.
+ * With -DMIXED, candidate 1 is of 0.9.0, and has no such limit. The faults below, and -DDRIFT=2, must each break an assertion.
  */
 
 #ifdef TOKENS
@@ -24,8 +26,8 @@
 #define TERM 1
 #define DRIFT 0
 #else
-#define HOLD 2
-#define TERM 3
+#define HOLD 3
+#define TERM 4
 #ifndef DRIFT
 #define DRIFT 1
 #endif
@@ -37,18 +39,26 @@
 #define MAJORITY 2
 #endif
 
-#define FREE 0
-#define STARTING 1
-#define CURRENT(c) (2 + (c))
-#define OLD(c) (4 + (c))
+#ifdef MIXED
+#define HAS_LIMIT(c) (c == 0)
+#else
+#define HAS_LIMIT(c) true
+#endif
+#if defined(TOKENS) || defined(WINS_LATE)
+#define WIN 1
+#else
+#define WIN 2
+#endif
 
 #define IDLE 0
 #define ASKING 1
 #define HOLDING 2
 
 /* Voters. */
-byte vote[3];       /* FREE, STARTING, or the attempt that has the vote */
-byte voteLeft[3];   /* ticks until it is FREE */
+#define OF(v, c) (2 * (v) + (c))
+byte voteLeft[6];   /* ticks until the vote for a candidate ends */
+byte undecided[6];  /* ticks for which that candidate may still win with it */
+byte startLeft[3];  /* ticks for which it abstains */
 byte least[3];      /* the floor: a new token must be above it */
 byte ceiling[3];    /* the wall clock plus one term */
 
@@ -69,17 +79,16 @@ byte lastToken;     /* of the latest holder */
 #define FITS(v, t) true
 #endif
 
-inline begin(v, what) {
-    vote[v] = what;
+inline term(left) {
     if
-    :: voteLeft[v] = TERM
-    :: DRIFT > 0 -> voteLeft[v] = TERM - DRIFT
+    :: left = TERM
+    :: DRIFT > 0 -> left = TERM - DRIFT
     fi
 }
 
-inline end(v) {
-    vote[v] = FREE;
-    voteLeft[v] = 0
+inline end(v, c) {
+    voteLeft[OF(v, c)] = 0;
+    undecided[OF(v, c)] = 0
 }
 
 inline restart(v) {
@@ -88,23 +97,29 @@ inline restart(v) {
 #else
     least[v] = ceiling[v];
 #endif
-#ifdef NO_WAIT_AFTER_START
-    end(v)
-#else
-    begin(v, STARTING)
+#ifndef NO_WAIT_AFTER_START
+    term(startLeft[v]);
 #endif
+    end(v, 0);
+    end(v, 1)
 }
 
-#define OPEN_TO(v, attempt) (vote[v] == FREE || vote[v] == attempt)
+inline agree(v, c) {
+    agreed[c] = agreed[c] | (roundLeft[c] > 0 -> 1 << v : 0);
+    term(voteLeft[OF(v, c)])
+}
 
-/* A voter takes a proposal, a renewal, a late message of an earlier attempt, or a release. */
+#ifdef RENEWS_BESIDE_ANY_VOTE
+#define DECIDED(v, c) true
+#else
+#define DECIDED(v, c) (undecided[OF(v, c)] == 0)
+#endif
+
+/* A voter takes a proposal or a renewal. */
 #define MESSAGES(v, c) \
-    :: atomic { phase[c] == ASKING && OPEN_TO(v, CURRENT(c)) && FITS(v, token[c]) -> \
-                least[v] = token[c]; agreed[c] = agreed[c] | (roundLeft[c] > 0 -> 1 << v : 0); begin(v, CURRENT(c)) } \
-    :: atomic { phase[c] == HOLDING && OPEN_TO(v, CURRENT(c)) -> \
-                agreed[c] = agreed[c] | (roundLeft[c] > 0 -> 1 << v : 0); begin(v, CURRENT(c)) } \
-    :: atomic { OPEN_TO(v, OLD(c)) -> begin(v, OLD(c)) } \
-    :: d_step { vote[v] == OLD(c) -> end(v) }
+    :: atomic { phase[c] == ASKING && startLeft[v] == 0 && voteLeft[OF(v, 1 - c)] == 0 && FITS(v, token[c]) -> \
+                least[v] = token[c]; agree(v, c); undecided[OF(v, c)] = (HAS_LIMIT(c) -> WIN : voteLeft[OF(v, c)]) } \
+    :: atomic { phase[c] == HOLDING && startLeft[v] == 0 && DECIDED(v, 1 - c) -> agree(v, c); undecided[OF(v, c)] = 0 }
 
 active [3] proctype voter() {
     do
@@ -115,16 +130,14 @@ active [3] proctype voter() {
     :: d_step { ceiling[_pid] < MAX_TOKEN -> ceiling[_pid]++ }
 #endif
 #ifdef GOSSIP_FREES_VOTES
-    :: d_step { vote[_pid] > STARTING -> end(_pid) }
+    :: d_step { end(_pid, 0); end(_pid, 1) }
 #endif
     od
 }
 
-#define RENAME(v, c) vote[v] = (vote[v] == CURRENT(c) -> OLD(c) : vote[v])
-
 inline giveUp(c) {
     phase[c] = IDLE; token[c] = 0; roundLeft[c] = 0; holdLeft[c] = 0; agreed[c] = 0;
-    RENAME(0, c); RENAME(1, c); RENAME(2, c)
+    end(0, c); end(1, c); end(2, c)
 }
 
 #define ME (_pid - 3)
@@ -132,8 +145,11 @@ inline giveUp(c) {
 #ifdef TIMER_STARTS_AT_REPLY
 #define IN_TIME(c) true
 #define GRANTED(c) HOLD
-#else
+#elif defined(WINS_LATE)
 #define IN_TIME(c) (roundLeft[c] > 0)
+#define GRANTED(c) roundLeft[c]
+#else
+#define IN_TIME(c) (roundLeft[c] > (phase[c] == ASKING && HAS_LIMIT(c) -> HOLD - WIN : 0))
 #define GRANTED(c) roundLeft[c]
 #endif
 
@@ -157,19 +173,20 @@ active [2] proctype candidate() {
     od
 }
 
+#define TICK(left) left = (left > 0 -> left - 1 : 0)
+
 inline tickVoter(v) {
-    if
-    :: voteLeft[v] > 1 -> voteLeft[v]--
-    :: else -> end(v)
-    fi
+    TICK(startLeft[v]);
+    TICK(voteLeft[OF(v, 0)]); TICK(undecided[OF(v, 0)]);
+    TICK(voteLeft[OF(v, 1)]); TICK(undecided[OF(v, 1)])
 }
 
 inline tickCandidate(c) {
-    roundLeft[c] = (roundLeft[c] > 0 -> roundLeft[c] - 1 : 0);
+    TICK(roundLeft[c]);
     agreed[c] = (IN_TIME(c) -> agreed[c] : 0);
     if
     :: holdLeft[c] == 1 -> giveUp(c)
-    :: else -> holdLeft[c] = (holdLeft[c] > 0 -> holdLeft[c] - 1 : 0)
+    :: else -> TICK(holdLeft[c])
     fi
 }
 

@@ -48,6 +48,9 @@ final class Candidate {
     /** How often a holder renews, and how long an attempt waits for a majority. */
     private static final long ROUND = SECOND;
 
+    /** An attempt wins within this time or never, even after a pause: a round for the arbiter, and one for the others. Voters rely on it. */
+    static final long WIN_WITHIN = 2 * ROUND;
+
     /** Long enough for voters that have just started, or for the votes of a dead contender to expire. */
     private static final long TRY_FOR = 2 * Voter.TERM;
 
@@ -242,7 +245,8 @@ final class Candidate {
 
     private void count(Request request, Round round, Time now, LeaseOutbox out) {
         long agreed = round.count(Verdict.AGREED);
-        if (agreed >= voters.majority() && now.until(round.sent.plus(holdNanos(request.term))) > 0) {
+        long counts = request.phase == Phase.HOLDING ? holdNanos(request.term) : WIN_WITHIN;
+        if (agreed >= voters.majority() && now.until(round.sent.plus(counts)) > 0) {
             hold(request, round, now, out);
         } else if (request.phase == Phase.HOLDING) {
             return;
@@ -334,16 +338,19 @@ final class Candidate {
     }
 
     /**
-     * Tries new connections when renewals have had no majority for a fifth of the term. A voter that is known to be slow
-     * gets none, because it would not be ready within a round.
+     * Tries new connections when renewals have had no majority for a fifth of the term, and then in each round. A voter whose
+     * last answer was slow gets only the first: it may have been paused, but a distant one needs more than a round.
      */
     private void reconnectSilent(Request request, Time now, LeaseOutbox out) {
-        if (request.rounds.size() * ROUND >= request.term / 5) {
-            heard.forEach((voter, last) -> {
-                if (now.nanos() - last.at > ROUND && last.roundTrip < ROUND / 4) {
-                    out.reconnect(voter);
-                }
-            });
+        long overdue = request.rounds.size() * ROUND - request.term / 5;
+        if (overdue < 0) {
+            return;
+        }
+        for (String voter : voters.names()) {
+            Heard last = heard.get(voter);
+            if (last == null || (now.nanos() - last.at > ROUND && (overdue < ROUND || last.roundTrip < ROUND / 4))) {
+                out.reconnect(voter);
+            }
         }
     }
 

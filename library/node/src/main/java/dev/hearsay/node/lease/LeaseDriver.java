@@ -281,6 +281,7 @@ final class LeaseDriver {
     }
 
     private void onMessage(String from, LeaseMessage received) {
+        protocol().voter.disputed(visibility().arrival.isDisputed() || context.isNameTaken());
         visibility().onMessage(from, received, message -> protocol().onMessage(from, message, now(), out));
     }
 

@@ -30,7 +30,7 @@ sealed interface LeaseMessage {
         FULL,
         /** For leases: the token is not above the floor, or is above the ceiling. */
         BAD_TOKEN,
-        /** For leases: the voter has started less than a term ago. */
+        /** For leases: the voter has started less than a term ago, or another process may have its name. */
         STARTING,
         /** For leases: the voter names other voters, or abstains because other members do. */
         DISAGREES,

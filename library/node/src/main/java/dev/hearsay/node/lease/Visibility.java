@@ -98,7 +98,7 @@ final class Visibility {
             released.fetch(Scope.of(release.name()), from, mark, () -> true);
         } else if (message instanceof Drop) {
             released.fetch(Scope.CLAIMS, from, mark, () -> votesOnClaims.test(from));
-        } else if (message instanceof Survey survey && arrival.isPremature(from, survey)) {
+        } else if (message instanceof Survey survey && arrival.objects(from, survey)) {
             return;
         } else if (message instanceof Report report && arrival.onReport(from, report)) {
             released.fetch(Scope.ALL_LEASES, from, mark, () -> true);

@@ -16,6 +16,8 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Votes for one attempt at each lease, for one term at a time: the acceptor of PaxosLease (Trencséni, Gazsó and
@@ -24,12 +26,22 @@ import java.util.Map;
  * <p>A voter has no disk, so two rules make up for what a restart forgets. It abstains for the maximum term, which outlasts
  * every earlier vote. And it never accepts a token above its wall clock plus 5 s, in microseconds, so that this
  * sum, read at its start, is a floor above every earlier token.
+ *
+ * <p>A voter that has missed a release must not fail the next holder. So it agrees to a renewal beside another vote, if that
+ * vote's attempt has won or can no longer win. That is safe, because only a win makes a new holder, and both votes go on
+ * refusing new attempts.
  */
 final class Voter {
     static final long TERM = Leases.TERM.toNanos();
 
     /** The most votes at a time. Further names are refused. */
     static final int MAX_VOTES = 10_000;
+
+    /** The most votes for one name. Each but the last is for an attempt whose release was lost. */
+    private static final int MAX_BESIDE = 4;
+
+    /** How long after its vote an attempt may win, if the clocks' rates differ by 5 %. */
+    private static final long UNDECIDED = Candidate.WIN_WITHIN / 95 * 100 + Time.MILLISECOND;
 
     /** Names share floors by hash. With one floor, proposals for different names would overtake each other. */
     private static final int FLOORS = 256;
@@ -41,11 +53,18 @@ final class Voter {
     private final Lines lines = new Lines();
     private long highestFloor;
     private Standing standing = Standing.ADMITTED;
+    private boolean disputed;
 
-    /** In the order of their last renewal. An expired vote may stand behind one with a longer term. */
-    private final Map<String, Running> votes = new LinkedHashMap<>();
+    /** By name, in the order of their last renewal. An expired vote may stand behind one with a longer term. */
+    private final Map<String, List<Running>> votes = new LinkedHashMap<>();
 
-    private record Running(String member, long attempt, long token, boolean held, long until) {
+    /** @param decidedAt when an attempt that is not known to have won can no longer win */
+    private record Running(String member, long attempt, long token, boolean held, long until, long decidedAt) {
+        /** The tokens only end an overlap that a broken assumption has caused. */
+        boolean admits(Propose other, Time now) {
+            return other.renews() && (held ? other.token() > token : now.nanos() - decidedAt >= 0);
+        }
+
         boolean isFor(String candidate, long itsAttempt) {
             return member.equals(candidate) && attempt == itsAttempt;
         }
@@ -73,10 +92,15 @@ final class Voter {
         standing = value;
     }
 
+    /** Says whether another process may be voting under this name, in which case this one abstains. */
+    void disputed(boolean value) {
+        disputed = value;
+    }
+
     void onPropose(String from, Propose proposal, Time now, LeaseOutbox out) {
         expire(proposal.name(), now);
-        Running running = votes.get(proposal.name());
-        Verdict verdict = decide(from, proposal, now);
+        Running running = obstacle(from, proposal, now);
+        Verdict verdict = decide(from, proposal, running, now);
         long wait = 0;
         if (verdict == Verdict.AGREED) {
             agree(from, proposal, now);
@@ -95,18 +119,33 @@ final class Voter {
         out.send(from, new Vote(proposal.attempt(), proposal.sent(), verdict, wait, tokens(now)));
     }
 
-    private Verdict decide(String from, Propose proposal, Time now) {
+    private List<Running> votesFor(String name) {
+        return votes.getOrDefault(name, List.of());
+    }
+
+    /** Returns the latest vote that stands in a proposal's way, or null. */
+    private @Nullable Running obstacle(String from, Propose proposal, Time now) {
+        Running found = null;
+        int others = 0;
+        for (Running vote : votesFor(proposal.name())) {
+            if (!vote.isFor(from, proposal.attempt()) && (++others == MAX_BESIDE || !vote.admits(proposal, now))) {
+                found = vote;
+            }
+        }
+        return found;
+    }
+
+    private Verdict decide(String from, Propose proposal, @Nullable Running obstacle, Time now) {
         Verdict state = state(proposal.voters(), now);
-        Running running = votes.get(proposal.name());
         if (state != Verdict.AGREED) {
             return state;
         } else if (proposal.term() < TERM || proposal.term() > voters.maxTerm().toNanos()) {
             return Verdict.DISAGREES;
-        } else if (running != null && !running.isFor(from, proposal.attempt())) {
-            return running.held ? Verdict.HELD : Verdict.CONTENDED;
+        } else if (obstacle != null) {
+            return obstacle.held ? Verdict.HELD : Verdict.CONTENDED;
         } else if (lines.keptFromNanos(from, proposal, now) > 0) {
             return Verdict.CONTENDED;
-        } else if (running == null && votes.size() >= MAX_VOTES) {
+        } else if (votes.size() >= MAX_VOTES && !votes.containsKey(proposal.name())) {
             return Verdict.FULL;
         }
         boolean fits = new Tokens(floors[slot(proposal.name())], ceiling(now)).accepts(proposal.token());
@@ -115,8 +154,12 @@ final class Voter {
 
     private void agree(String from, Propose proposal, Time now) {
         long until = now.nanos() + proposal.term();
-        votes.remove(proposal.name());
-        votes.put(proposal.name(), new Running(from, proposal.attempt(), proposal.token(), proposal.renews(), until));
+        // A candidate of 0.9.0 names no place, and counts a vote for as long as it lasts.
+        long decidedAt = proposal.place() == null ? until : now.nanos() + UNDECIDED;
+        List<Running> all = Objects.requireNonNullElseGet(votes.remove(proposal.name()), () -> new ArrayList<>(1));
+        all.removeIf(vote -> vote.isFor(from, proposal.attempt()));
+        all.add(new Running(from, proposal.attempt(), proposal.token(), proposal.renews(), until, decidedAt));
+        votes.put(proposal.name(), all);
         lines.onAgreed(from, proposal);
         if (!proposal.renews()) {
             floors[slot(proposal.name())] = proposal.token();
@@ -125,8 +168,14 @@ final class Voter {
     }
 
     void onRelease(String from, Release release, Time now, LeaseOutbox out) {
-        Running running = votes.get(release.name());
-        if (running != null && running.isFor(from, release.attempt())) {
+        List<Running> all = votesFor(release.name());
+        Running running = all.stream()
+                .filter(vote -> vote.isFor(from, release.attempt()))
+                .findFirst()
+                .orElse(null);
+        if (running != null && all.size() > 1) {
+            all.remove(running);
+        } else if (running != null) {
             votes.remove(release.name());
             if (running.held) {
                 lines.offer(release.name(), tokens(now), now, out);
@@ -147,10 +196,10 @@ final class Voter {
         expire(survey.name(), now);
         List<Holder> leases = new ArrayList<>();
         for (String name : survey.name().isEmpty() ? votes.keySet() : List.of(survey.name())) {
-            Running vote = votes.get(name);
-            if (vote != null && vote.held && vote.until - now.nanos() > 0) {
-                leases.add(new Holder(name, vote.member, vote.token, 1));
-            }
+            votesFor(name).stream()
+                    .filter(vote -> vote.held && vote.until - now.nanos() > 0)
+                    .reduce((earlier, later) -> later)
+                    .ifPresent(vote -> leases.add(new Holder(name, vote.member, vote.token, 1)));
         }
         Verdict state = state(survey.voters(), now);
         if (state == Verdict.DISAGREES && (holds || standing == Standing.CONTENDING)) {
@@ -163,15 +212,21 @@ final class Voter {
         if (!named || standing != Standing.ADMITTED || digest != voters.digest()) {
             return Verdict.DISAGREES;
         }
-        return startingNanos(now) > 0 ? Verdict.STARTING : Verdict.AGREED;
+        return disputed || startingNanos(now) > 0 ? Verdict.STARTING : Verdict.AGREED;
     }
 
     private void expire(String name, Time now) {
-        votes.computeIfPresent(name, (same, vote) -> vote.until - now.nanos() > 0 ? vote : null);
-        Iterator<Running> oldest = votes.values().iterator();
-        while (oldest.hasNext() && oldest.next().until - now.nanos() <= 0) {
+        votes.computeIfPresent(name, (same, all) -> haveExpired(all, now) ? null : all);
+        Iterator<List<Running>> oldest = votes.values().iterator();
+        while (oldest.hasNext() && haveExpired(oldest.next(), now)) {
             oldest.remove();
         }
+    }
+
+    /** Removes the votes that have expired, and returns whether those were all. */
+    private static boolean haveExpired(List<Running> all, Time now) {
+        all.removeIf(vote -> vote.until - now.nanos() <= 0);
+        return all.isEmpty();
     }
 
     private Tokens tokens(Time now) {

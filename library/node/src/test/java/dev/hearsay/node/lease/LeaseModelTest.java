@@ -18,7 +18,7 @@ class LeaseModelTest {
     Path folder;
 
     @ParameterizedTest
-    @CsvSource({"leases.pml, -DEXCLUSION", "leases.pml, -DTOKENS", "lists.pml, -DEXCLUSION", "lists.pml, -DLONGER_TERM"
+    @CsvSource({"leases.pml, -DEXCLUSION", "leases.pml, -DMIXED", "leases.pml, -DTOKENS", "lists.pml, -DEXCLUSION", "lists.pml, -DLONGER_TERM"
     })
     void noStateBreaksAPromise(String model, String check) throws Exception {
         String report = new Spin(folder).search(model, "-O1", check);
@@ -34,6 +34,8 @@ class LeaseModelTest {
         "-DMAJORITY_OF_THE_LIVE, phase",
         "-DGOSSIP_FREES_VOTES, phase",
         "-DTIMER_STARTS_AT_REPLY, phase",
+        "-DRENEWS_BESIDE_ANY_VOTE, phase",
+        "-DWINS_LATE, phase",
         "-DDRIFT=2, phase"
     })
     void aPlantedFaultBreaksOne(String fault, String assertion) throws Exception {

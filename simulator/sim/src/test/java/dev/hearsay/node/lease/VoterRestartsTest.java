@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.lease.Lease;
-import dev.hearsay.api.lease.Leases;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.List;
@@ -42,6 +41,12 @@ class VoterRestartsTest {
         assertKept(LongStream.of(24, 56, 74, 87, 146));
     }
 
+    /** With these seeds, the voter that must stand in has a dead connection, and has never answered or did so late. */
+    @Test
+    void holderReconnectsToAVoterJustAfterAFault() {
+        assertKept(LongStream.of(68, 70, 127, 538, 559));
+    }
+
     private void assertKept(LongStream seeds) {
         assertEquals(
                 "",
@@ -69,8 +74,6 @@ class VoterRestartsTest {
         for (int faults = random.nextInt(6); faults > 0; faults--) {
             disturb(random.nextInt(pool.size()));
         }
-        // For one term, a voter may be unable to stand in: a fault has lost a release, or hit the first handshake.
-        pool.run(Leases.TERM);
         lease = lease.isHeld() ? lease : hold(holder);
         note("n" + holder + " holds");
         for (int restarts = 0; restarts < 4 && lease.isHeld(); restarts++) {
