@@ -96,7 +96,8 @@ class AbandonedLocksTest {
     @CsvSource({"false, get", "false, cancel", "false, fail", "false, complete", "true, get", "true, fail"})
     void givingUpAChainedFutureWithdrawsTheRequest(boolean claim, String how) {
         Grant holder = clusters.await(lock(0, claim), ofSeconds(1));
-        CompletableFuture<Long> chained = lock(3, claim).thenApply(List::of).thenApply(all -> all.get(0).token());
+        CompletableFuture<Long> chained =
+                lock(3, claim).thenApply(List::of).thenApply(all -> all.get(0).token());
         switch (how) {
             case "get" -> assertThrows(TimeoutException.class, () -> chained.get(1, SECONDS));
             case "cancel" -> chained.cancel(false);
@@ -113,7 +114,8 @@ class AbandonedLocksTest {
     @ValueSource(booleans = {false, true})
     void aCopyCanBePolled(boolean claim) {
         Grant holder = clusters.await(lock(0, claim), ofSeconds(1));
-        CompletableFuture<Grant> copy = lock(3, claim).thenApply(Grant.class::cast).copy();
+        CompletableFuture<Grant> copy =
+                lock(3, claim).thenApply(Grant.class::cast).copy();
         assertThrows(TimeoutException.class, () -> copy.get(1, SECONDS));
         holder.close();
 

@@ -81,10 +81,12 @@ class TwinVoterTest {
     }
 
     private void take(Cluster member, String name) {
-        var unused = member.leases().tryHold(name, ofMillis(150)).thenAccept(result -> result.ifPresent(lease -> {
-            overlaps += held.stream().anyMatch(Lease::isHeld) ? 1 : 0;
-            grants++;
-            held.add(lease);
-        }));
+        var unused = member.leases()
+                .tryHold(name, ofMillis(150))
+                .thenAccept(result -> result.ifPresent(lease -> {
+                    overlaps += held.stream().anyMatch(Lease::isHeld) ? 1 : 0;
+                    grants++;
+                    held.add(lease);
+                }));
     }
 }
