@@ -54,7 +54,7 @@ class PublishedSiteTest {
         try (FileServer server = new FileServer(site);
                 Chromium browser = Chromium.start()) {
             for (int width : new int[] {1280, 360}) {
-                browser.size(width, 740).open(server.page("docs/README.html")).click("main a[href*=javadoc]");
+                browser.size(width, 740).open(server.page("docs/README.html")).click("header a[href*=javadoc]");
                 browser.says("h1", "Hearsay").picture("javadoc-" + width);
                 URI cluster = server.page("javadoc/dev/hearsay/api/Cluster.html");
                 browser.open(cluster).until("nothing clips or covers the link to the manual", """
