@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2034 # the scripts that read this file use these variables
 # The programs that the tests meet.
 real_peers=(serf prometheus-alertmanager)
-browser=(chromium chromedriver)
+browser=(chromium chromedriver firefox-esr)
 # For tests that need several hosts, in network namespaces, and as clients of DNS and references for hashing.
 network=(ip nft curl dig haproxy nginx openssl redis-server)
 # For the tests of an agent in a container, of a clock that jumps, of the README's snippet, of fsync, and of READY=1.
