@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LabScenarioTest {
     private static final String ACTIONS =
             "&do=100:crash:5-9.20,150:crash:5,200:pause:30-32,300.5:resume:31,400:crash:32,500:restart:5.6,600:partition:0-49,"
-                    + "700:partition:1,900:heal,1000:loss:20,1200:loss:0,1300:pause:40,1300:resume:40,1400:resume:41";
+                    + "700:partition:1,900:heal,1000:loss:20,1200:loss:0,1300:partition:2,1300:heal,1300:pause:40,1300:resume:40,1400:resume:41";
 
     @ParameterizedTest
     @ValueSource(strings = {"push", "pull", "push-pull", "push-then-pull", "swim"})
@@ -38,7 +38,7 @@ class LabScenarioTest {
         assertTrue(text.contains("- {at: 200ms, for: 100.5ms, pause: n31}"), text);
         assertTrue(text.contains("- {at: 200ms, for: 200ms, pause: n32}"), text);
         assertTrue(text.contains("- {at: 600ms, for: 300ms, partition: {between: [n0..n49]}}"), text);
-        // Two crashes, a restart, three pauses, two partitions, two losses; a pause that ends as it begins is none.
+        // Two crashes, a restart, three pauses, two partitions, two losses; what ends as it begins is none.
         assertEquals(10, scenario.faults().size(), text);
     }
 

@@ -180,14 +180,15 @@ final class LabScenario {
 
     private void endPause(int node, double at) {
         double since = Objects.requireNonNull(paused.remove(node));
-        if (at != since) {
-            fault(since, at, "pause: n" + node);
-        }
+        fault(since, at, "pause: n" + node);
     }
 
+    /** Adds a fault, which lasts for good if {@code until} is -1. One that ends as it begins is none. */
     private void fault(double at, double until, String what) {
-        String lasting = until > at ? ", for: " + millis(until - at) : "";
-        faults.add("  - {at: " + millis(at) + lasting + ", " + what + "}");
+        if (until != at) {
+            String lasting = until > at ? ", for: " + millis(until - at) : "";
+            faults.add("  - {at: " + millis(at) + lasting + ", " + what + "}");
+        }
     }
 
     private static String members(List<Integer> nodes) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -120,7 +121,8 @@ class ExplainerPageTest {
         browser.click("#rounds [data-control=fanout-2]");
         slide("rounds", "size", "30");
         browser.says("#rounds-status", "All 10,000 have heard");
-        assertEquals(13, Double.parseDouble(read("rounds", "measured")), 1.1);
+        browser.says("#rounds .words", "three or four more");
+        assertEquals(13.5, Double.parseDouble(read("rounds", "measured")), 0.6);
     }
 
     @Test
@@ -223,6 +225,57 @@ class ExplainerPageTest {
                 .until("the lab is ready", "return document.documentElement.dataset.ready === 'true'");
         assertTrue(browser.address().contains("n=20"), browser.address());
         assertEquals("20", browser.text("#set-n-a"));
+    }
+
+    @Test
+    void eachOfThreeRunsLeadsToTheLabEvenBeforeItsStart() {
+        browser.calm(true);
+        open("modes");
+        browser.until("both pairs have a link", """
+                return [...document.querySelectorAll("#modes [data-role=lab]")]
+                  .map((link) => link.hash.match(/(?<=protocol=)[a-z-]+/g)).join(" ") === "push,pull pull,push-pull";""");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1366, 768, false", "390, 844, true"})
+    void theTourPlaysByItselfToItsEnd(int width, int height, boolean calm) throws IOException {
+        browser.calm(calm).size(width, height).open(server.page("index.html?lang=en"));
+        browser.click("#autoplay").says("#autoplay", "Stop");
+        for (String step : STEPS) {
+            browser.until(step + " is over, and its result is in view", """
+                    const { top, bottom } = document.querySelector(`#${arguments[0]}-status`).getBoundingClientRect();
+                    return document.getElementById(arguments[0]).dataset.state === "done" && top > 0 && bottom < innerHeight""", step);
+            browser.picture("tour-" + width + "-" + step);
+        }
+        System.out.println("The tour took " + browser.run("return Math.round(performance.now() / 1000)") + " s");
+        browser.says("#autoplay", "Play all")
+                .until(
+                        "the doors are in view",
+                        "return document.querySelector('#door-lab').getBoundingClientRect().bottom < innerHeight");
+    }
+
+    @Test
+    void theReaderTakesTheTourBack() {
+        open("few");
+        browser.click("#autoplay").says("#autoplay", "Stop").click("#autoplay").says("#autoplay", "Play all");
+        browser.click("#autoplay").says("#autoplay", "Stop");
+        browser.click("#few [data-control=follow]").says("#autoplay", "Play all");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "ru"})
+    void onAPhoneEachStepShowsItsControlsWithItsPicture(String language) throws IOException {
+        browser.calm(true).size(390, 844).open(server.page("index.html?lang=" + language));
+        List<Object> below = new ArrayList<>();
+        for (String step : STEPS) {
+            below.addAll((List<?>) browser.run("""
+                    const step = document.getElementById(arguments[0]);
+                    (step.id === "few" ? document.body : step).scrollIntoView();
+                    return [...step.querySelectorAll("button, input")].filter((e) => e.getBoundingClientRect().bottom > innerHeight)
+                      .map((e) => `${step.id}: ${e.dataset.control} ends at ${e.getBoundingClientRect().bottom}`)""", step));
+            browser.fits().picture("tour-phone-" + language + "-" + step);
+        }
+        assertEquals(List.of(), below);
     }
 
     @Test

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.openqa.selenium.support.ui.Select;
 
 /** The lab, as {@code hearsay lab --export} writes it, behind any web server. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -262,7 +263,6 @@ class LabPageTest {
         assertFalse(at.isEmpty());
     }
 
-    /** Opens the lab with that link, in a page of its own. */
     @Test
     void theDetectorsRunSideBySideAndFollowTheirSettings() throws IOException {
         ready("");
@@ -324,6 +324,128 @@ class LabPageTest {
     }
 
     @Test
+    void eachGroupThatIsCutOffHasItsOwnGround() throws IOException {
+        ready("#protocol=swim&n=40&interval=1000&latency=20&do=1000:partition:5-14,2000:partition:25-34,4000:heal");
+        String grounds = """
+                const canvas = document.querySelector("#stage-a");
+                const { data } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
+                const pixels = new Map();
+                for (let i = 0; i < data.length; i += 4) {
+                  if (data[i + 3] === Math.round(0.35 * 255)) {
+                    const color = data.slice(i, i + 3).join();
+                    pixels.set(color, (pixels.get(color) ?? 0) + 1);
+                  }
+                }
+                return [...pixels.values()].filter((count) => count > 1000).length === arguments[0]""";
+        browser.click("#step").says("#status", "split into 2 groups").until("one is marked", grounds, 1);
+        browser.click("#step").says("#status", "split into 3 groups").until("both are marked", grounds, 2);
+        browser.picture("lab-cuts").click("#step").says("#clock", "3.00 s").click("#step");
+        browser.until("none is marked", grounds, 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pull", "push-pull"})
+    void anUnevenRaceSaysWhy(String protocol) throws IOException {
+        ready("");
+        browser.click("#compare").says("[data-side=b] figcaption", "B: Push");
+        choose("b", protocol);
+        browser.says("#status", "in each round, A calls 3 and B calls 1").picture("lab-uneven");
+        assertEquals("1", browser.text("#set-fanout-b"));
+        assertEquals("–", browser.text("#set-rounds-b"));
+        browser.type("#set-fanout-a", "1\n").says("#status", ") wins");
+        browser.until(
+                "the race is even",
+                "return /^B .* wins(?!.*uneven)/.test(document.querySelector('#status').textContent)");
+    }
+
+    @Test
+    void eachSideCountsItsOwnRounds() {
+        ready("");
+        browser.click("#example-push-pull")
+                .says("#status", "B (Push-pull) wins: all had heard after 1.50 s. A (Pull) took 2.5")
+                .until("it is over", OVER)
+                .says("[data-figure=rounds] td:first-of-type", "12.6")
+                .says("[data-figure=rounds] td:last-of-type", "7.5");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"crash", "pause"})
+    void allMeansAllThatRunInEveryFigure(String action) throws IOException {
+        ready("#protocol=push&n=1000&latency=50&do=1000:" + action + ":900-999&versus&protocol=broadcast&n=1000");
+        browser.click("#play").says("#status", "A (Push) wins: all that run had heard after");
+        browser.says("[data-figure=informed] td", "900 of 900")
+                .says(
+                        "[data-figure=all] td",
+                        browser.text("[data-side=a] .finish").replace("Wins in ", ""))
+                .until("the curve ends at 100 %", """
+                        const curve = document.querySelector("#curve-main path.c0:not(.dashed)");
+                        const top = [...document.querySelectorAll("#curve-main .tick")].find((tick) => tick.textContent === "100");
+                        return Math.abs(curve.getBoundingClientRect().top - top.querySelector("line").getBoundingClientRect().top) < 3""")
+                .picture("lab-all");
+    }
+
+    @Test
+    void aCutThatIsHealedAtOnceIsNoFaultOfTheScenario() {
+        ready("#protocol=swim&n=20");
+        browser.click("#step").says("#clock", "1.00 s");
+        browser.click("#cut-share").says("#actions", "cut off").click("#heal").says("#actions", "heal");
+        assertEquals(List.of(), scenarioOf("0").faults());
+    }
+
+    @Test
+    void sidesOfDifferentSizesKeepTheirActionsInLinkAndScenario() {
+        ready("#protocol=swim&n=10&do=1000:partition:8-14&versus&protocol=swim&n=20");
+        browser.says("#actions", "cut off 7 nodes");
+        assertEquals(10, scenarioOf("0").members().count());
+        assertTrue(scenarioText().contains("[n8..n9]"));
+        assertEquals(20, scenarioOf("1").members().count());
+        assertTrue(scenarioText().contains("[n8..n14]"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b"})
+    void aComparisonChangesToSwimAndBackAsAWhole(String side) {
+        ready("#protocol=push&n=100&versus&protocol=pull&n=100");
+        choose(side, "swim");
+        browser.says("[data-side=a] figcaption", "SWIM").says("[data-side=b] figcaption", "SWIM");
+        choose(side, "pull");
+        browser.says("[data-side=a] figcaption", "Pull").says("[data-side=b] figcaption", "Pull");
+        assertEquals(List.of(), browser.all("[aria-invalid=true]"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"390, 844", "360, 740"})
+    void onAPhoneTheFaultsShareTheScreenWithTheStage(int width, int height) throws IOException {
+        browser.size(width, height);
+        ready("#protocol=swim&n=40");
+        browser.run("document.querySelector('#stages').scrollIntoView({behavior: 'instant'})");
+        browser.fits().picture("lab-faults-" + width);
+        Object below =
+                browser.run("return document.querySelector('#heal').getBoundingClientRect().bottom - innerHeight");
+        browser.size(1280, 900);
+        assertTrue(((Number) below).doubleValue() <= 0, below + " px below the window");
+    }
+
+    private void choose(String side, String protocol) {
+        new Select(browser.find("#set-protocol-" + side)).selectByValue(protocol);
+    }
+
+    private Scenario scenarioOf(String side) {
+        browser.click("#open-scenario").find("#scenario-text");
+        browser.run("""
+                document.querySelector("#scenario-text").value = "";
+                const side = document.querySelector("#scenario-of");
+                side.value = arguments[0];
+                side.dispatchEvent(new Event("change"))""", side);
+        browser.says("#scenario-text", "name:").click("#scenario [type=submit]");
+        return ScenarioFile.read("lab.yaml", scenarioText());
+    }
+
+    private String scenarioText() {
+        return String.valueOf(browser.run("return document.querySelector('#scenario-text').value"));
+    }
+
+    @Test
     void thePictureInTheReadmeHasTheFiguresOfItsRun() throws IOException {
         String picture = Files.readString(Path.of("../../docs/images/rumor.svg"));
         ready(picture.replaceFirst("(?s).*lab.html(#.*?)<.*", "$1").replace("&amp;", "&"));
@@ -348,6 +470,7 @@ class LabPageTest {
         browser.says("[data-figure=score]", "−").picture("strangers").says("[data-role=status]", "All 29 honest peers");
         assertEquals("0", browser.text("[data-figure=connected]"));
         assertEquals("graylisted: 4 invalid messages on \"blocks\"", browser.text("[data-role=explanation]"));
+        assertEquals(List.of(), browser.all("[data-role=lab]"), "the lab has no such run");
         browser.accessible("the strangers").fits();
         browser.click("[data-control=another]").says("[data-role=status]", "strangers connect");
         browser.size(390, 844).fits().size(1280, 900);
@@ -357,6 +480,7 @@ class LabPageTest {
         browser.run("const s = document.querySelector('#speed'); s.value = 60; s.dispatchEvent(new Event('input'))");
     }
 
+    /** Opens the lab with that link, in a page of its own. */
     private void ready(String link) {
         browser.open(server.page("docs/README.html")).open(server.page("lab.html" + link));
         browser.until("the lab is ready", "return document.documentElement.dataset.ready === 'true'");

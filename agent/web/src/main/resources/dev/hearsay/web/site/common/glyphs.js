@@ -5,12 +5,15 @@
 import { cssValue } from "./theme.js";
 
 /** Draws the ground, a square, on which a node stands that is cut off. */
-export function drawGround(context, size, palette) {
-  context.fillStyle = palette.suspect;
+export function drawGround(context, size, palette, index = 0) {
+  context.fillStyle = palette[GROUNDS[index]];
   context.globalAlpha = 0.35;
   context.fillRect(0, 0, size, size);
   context.globalAlpha = 1;
 }
+
+/** The colours on which groups that are cut off stand, by turns; at most seven. */
+export const GROUNDS = Object.freeze(["suspect", "c5", "c2", "c3", "quiet"]);
 
 /** Shapes of nodes, in the order of their numbers. */
 export const SHAPES = Object.freeze(["blank", "tells", "quiet", "member", "paused", "down", "left", "server"]);
@@ -27,7 +30,7 @@ export const MARKS = Object.freeze([
   { mark: "square", colour: "--c1" },
 ]);
 
-const NAMES = ["alive", "blank", "suspect", "failed", "left", "paused", "line", "text", "quiet", "card", "accent"];
+const NAMES = ["alive", "blank", "suspect", "failed", "left", "paused", "line", "text", "quiet", "card", "accent", "c2", "c3", "c5"];
 
 /** The colours of the theme that holds now. Read once for each theme: asking the style for each frame would be slow. */
 export function colours() {

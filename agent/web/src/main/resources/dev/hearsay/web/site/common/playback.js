@@ -44,6 +44,8 @@ export class Playback {
   #longestFlight = 0;
   #lost = 0;
   #copies = 0;
+  /** The moments at which all that run have come to have the rumor, and have ceased to, by turns. */
+  #turns = [];
 
   /** @param n nodes, which are up, alive to all, and know no rumor until records say otherwise */
   constructor(n) {
@@ -65,13 +67,16 @@ export class Playback {
     this.up = n;
     this.suspicions = 0;
     this.convictions = 0;
+    /** Nodes that run and have the rumor. */
+    this.informedAndUp = 0;
     this.flights = {
       count: 0, inFlight: 0, lostFor: 0,
       from: new Int32Array(FLIGHTS_MOST), to: new Int32Array(FLIGHTS_MOST), kind: new Uint8Array(FLIGHTS_MOST),
       at: new Float64Array(FLIGHTS_MOST), arrives: new Float64Array(FLIGHTS_MOST),
     };
+    /** `share` is that of the running nodes which have the rumor, 0 to 1. */
     this.curves = {
-      informed: new Series(1), suspicions: new Series(10), convictions: new Series(10), packets: new Series(50, true),
+      share: new Series(1), suspicions: new Series(10), convictions: new Series(10), packets: new Series(50, true),
       lost: new Series(50, true),
     };
     /** Up to where curves have been filled by what was shown, ms. */
@@ -135,6 +140,12 @@ export class Playback {
       }
     }
     return this.informed > 0;
+  }
+
+  /** Since when all that run have the rumor, ms; null if some lack it now. */
+  get allHeardAt() {
+    const turn = this.#turns.findLastIndex((at) => at <= this.now);
+    return turn % 2 === 0 ? this.#turns[turn] : null;
   }
 
   /** When the last change of state happened of those shown, ms. */
@@ -252,6 +263,7 @@ export class Playback {
     }
     const b = changes.b[row];
     const value = forwards ? changes.after[row] : changes.before[row];
+    this.informedAndUp -= this.#isInformedAndUp(a);
     if (changes.kind[row] === KIND.rumor) {
       this.#setRumor(a, value, forwards ? changes.c[row] : b);
     } else if (changes.kind[row] === KIND.process) {
@@ -259,9 +271,14 @@ export class Playback {
     } else {
       this.#setBelief(a, b, value);
     }
+    this.informedAndUp += this.#isInformedAndUp(a);
     if (first) {
       this.#note(changes.at[row]);
     }
+  }
+
+  #isInformedAndUp(node) {
+    return this.process[node] === PROCESS.up && this.rumor[node] !== RUMOR.none ? 1 : 0;
   }
 
   #valueOf(kind, a, b) {
@@ -272,7 +289,16 @@ export class Playback {
   }
 
   #note(at) {
-    this.curves.informed.note(at, this.informed);
+    const share = this.informedAndUp / Math.max(1, this.up);
+    if ((share === 1) !== (this.#turns.length % 2 === 1)) {
+      // The changes of one moment count as one.
+      if (this.#turns.at(-1) === at) {
+        this.#turns.pop();
+      } else {
+        this.#turns.push(at);
+      }
+    }
+    this.curves.share.note(at, share);
     this.curves.suspicions.note(at, this.suspicions);
     this.curves.convictions.note(at, this.convictions);
   }

@@ -2,7 +2,7 @@
  * The picture of a run: nodes, and packets in flight. Nodes are drawn into a layer of their own when they change, and only those
  * that changed, so that 10,000 of them cost little more than the packets do. Draws only when told to; the owner has the clock.
  */
-import { colours, drawGround, drawNode, SHAPES } from "./glyphs.js";
+import { colours, drawGround, drawNode, GROUNDS, SHAPES } from "./glyphs.js";
 import { drawFlights } from "./flights.js";
 import { layOut } from "./layout.js";
 import { BELIEF, PROCESS, RUMOR } from "./playback.js";
@@ -87,10 +87,10 @@ export class Stage {
   /**
    * Draws what a playback shows at that moment.
    *
-   * @param extra sides: by node 0 or 1, who is cut off, or nothing; viewer: draw members as this node believes them to be
+   * @param extra groups: by node, the number of its group if it is cut off, else 0; viewer: draw members as this node believes them to be
    */
   draw(playback, ms, extra = {}) {
-    this.#update(playback, extra.sides, extra.viewer ?? -1);
+    this.#update(playback, extra.groups, extra.viewer ?? -1);
     const context = this.#context;
     context.clearRect(0, 0, this.#canvas.width, this.#canvas.height);
     context.drawImage(this.#layer, 0, 0);
@@ -176,10 +176,11 @@ export class Stage {
     }
   }
 
-  #update(playback, sides, viewer) {
+  #update(playback, groups, viewer) {
     const size = Math.min(Math.max(2 * Math.ceil(this.radius) + 2, Math.floor(this.spacing)), 2 * Math.ceil(this.radius) + GROUND * this.ratio);
     for (let i = 0; i < this.n; i++) {
-      const code = 1 + this.#shapeOf(playback, i, viewer) + 8 * (sides?.[i] ? 1 : 0) + 16 * this.#opinionOf(playback, i, viewer);
+      const ground = groups?.[i] ? 1 + ((groups[i] - 1) % GROUNDS.length) : 0;
+      const code = 1 + this.#shapeOf(playback, i, viewer) + 8 * ground + 64 * this.#opinionOf(playback, i, viewer);
       if (code !== this.#drawn[i]) {
         this.#drawn[i] = code;
         const left = Math.round(this.x[i] - size / 2);
@@ -228,12 +229,12 @@ export class Stage {
       sprite = document.createElement("canvas");
       sprite.width = sprite.height = size;
       const number = code - 1;
-      const opinion = number >> 4;
+      const opinion = number >> 6;
       const shares = { suspect: (opinion % (SHARES + 1)) / SHARES, failed: Math.floor(opinion / (SHARES + 1)) / SHARES };
       const context = sprite.getContext("2d");
-      if (number & 8) {
-        // Who is cut off stands on another ground.
-        drawGround(context, size, this.#palette);
+      const ground = (number >> 3) & 7;
+      if (ground > 0) {
+        drawGround(context, size, this.#palette, ground - 1);
       }
       drawNode(context, size / 2, size / 2, this.radius, SHAPES[number & 7], shares, this.#palette);
       this.#sprites.set(code, sprite);

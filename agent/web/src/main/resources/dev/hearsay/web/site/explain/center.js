@@ -2,7 +2,7 @@
 import { PROCESS } from "../common/playback.js";
 import { button } from "./controls.js";
 import { span, text } from "./language.js";
-import { informedAndUp, lastArrival } from "./tally.js";
+import { lastArrival } from "./tally.js";
 
 /** Who has the message first: on one side a member as any other, on the other the server. */
 const FIRST = 0;
@@ -30,8 +30,8 @@ export const center = {
   tell(show) {
     const [gossip, server] = show.all.map(({ playback }) => playback);
     const alive = gossip.up;
-    const informed = informedAndUp(gossip);
-    const served = informedAndUp(server);
+    const informed = gossip.informedAndUp;
+    const served = server.informedAndUp;
     const dead = server.process[FIRST] === PROCESS.down;
     const told = informed === alive;
     const over = told && (served === alive || (dead && server.flights.inFlight === 0));

@@ -4,7 +4,7 @@ import { text } from "./language.js";
 import { legend } from "./legend.js";
 
 /**
- * The elements of a step: {section, sky, canvases, start, status, spoken, lab, figures, controls}.
+ * The elements of a step: {section, sky, canvases, start, status, spoken, labs, figures, controls}.
  *
  * @param scene its `id` is that of the section, and the first part of its texts' keys. It may have `captions` of pictures beside each
  *     other, a `note`, an element `below` its pictures, and a page `elsewhere` to which it links instead of the lab
@@ -24,7 +24,7 @@ export function frame(scene, place) {
     start: el("button", { type: "button", "data-role": "start" }, text("step.start")),
     status: el("p", { class: "status", id: `${id}-status`, "data-role": "status" }),
     spoken: el("p", { class: "unseen", role: "status" }),
-    lab: el("a", { href: scene.elsewhere ?? "lab.html", "data-role": "lab" }, text("step.lab")),
+    labs: place ? labLinks(scene) : [],
     controls: el("div", { class: "controls", role: "group", "aria-labelledby": `${id}-title` }),
     figures: new Map(figures.map((name) => [name, el("dd", { "data-figure": name }, "–")])),
   };
@@ -38,11 +38,18 @@ export function frame(scene, place) {
       el("dl", { class: "figures" }, cells),
       scene.below,
       parts.status, parts.spoken,
-      el("div", { class: "run" }, legend(scene.legend), parts.start, parts.lab)),
+      el("div", { class: "run" }, legend(scene.legend), parts.start, ...parts.labs)),
     parts.controls,
     el("div", { class: "words" }, el("p", {}, text(`${id}.text`)), el("p", {}, text(`${id}.text2`))),
     el("div", { class: "more" }, scene.note && el("p", { class: "quiet note" }, text(scene.note)), place && next(place)));
   return parts;
+}
+
+/** The lab compares two runs, so three pictures get a link for each two neighbors. */
+function labLinks({ captions = [], elsewhere }) {
+  const labels = captions.length <= 2 ? [text("step.lab")]
+    : captions.slice(1).map((caption, i) => text("step.pair", { a: text(captions[i]), b: text(caption) }));
+  return labels.map((label) => el("a", { href: elsewhere ?? "lab.html", "data-role": "lab" }, label));
 }
 
 function next({ step, steps, following }) {

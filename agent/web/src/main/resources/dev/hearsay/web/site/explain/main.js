@@ -1,6 +1,7 @@
 /** The explainer: seven steps on one page, of which the one in view runs. */
 import { byId, el } from "../common/dom.js";
 import { Engine } from "../common/engine.js";
+import { autoplay } from "./autoplay.js";
 import { fillBar, pointLanguages } from "./bar.js";
 import { center } from "./center.js";
 import { few } from "./few.js";
@@ -36,7 +37,8 @@ const steps = SCENES.map((scene, i) => {
 // The title shares the first screen with the first picture.
 steps[0].section.prepend(byId("opening"));
 byId("steps").append(...steps.map((step) => step.section));
-byId("progress").append(progress(SCENES));
+const tour = autoplay({ steps, current: () => current, end: byId(DOORS), still });
+byId("progress").append(progress(SCENES), tour.button);
 for (const id of ["progress", "story"]) {
   byId(id).hidden = false;
 }
@@ -84,7 +86,7 @@ function choose() {
     const { top, bottom, height } = parts.sky.getBoundingClientRect();
     return Math.min(bottom, innerHeight) - Math.max(top, 0) >= SEEN * height;
   };
-  const step = steps.find(crosses) ?? steps.find(isSeen) ?? null;
+  const step = tour.playing() ?? steps.find(crosses) ?? steps.find(isSeen) ?? null;
   if (step === inView) {
     // A step that the reader has started elsewhere goes on.
     return;

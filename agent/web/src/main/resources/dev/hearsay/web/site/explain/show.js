@@ -146,9 +146,10 @@ export class Show {
     return Math.max(...this.all.map((show) => Math.max(show.#asked, show.reached)));
   }
 
-  /** What follows '#' in a link to the lab that shows the same. */
-  async link() {
-    const { link } = await writeLink(await this.#engine, this.all.slice(0, LAB_SIDES).map((show) => show.settings), this.actions);
+  /** What follows '#' in a link to the lab that shows the same: the run with that number, and the one beside it. */
+  async link(first) {
+    const settings = this.all.slice(first, first + LAB_SIDES).map((show) => show.settings);
+    const { link } = await writeLink(await this.#engine, settings, this.actions);
     return link;
   }
 

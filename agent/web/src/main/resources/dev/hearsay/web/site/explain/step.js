@@ -75,7 +75,9 @@ export class Step {
   async prepare() {
     if (this.state === "waiting" && !this.show.playback) {
       try {
-        await this.show.begin(this.#scene.begin());
+        if (await this.show.begin(this.#scene.begin())) {
+          await this.#linkToLab();
+        }
       } catch {
         // Whoever starts it is told.
       }
@@ -88,6 +90,16 @@ export class Step {
       this.restart();
     } else if (this.state === "halted") {
       this.#go();
+    }
+  }
+
+  /** Runs the step to its end: on from where it stands, or from the beginning if it has ended. */
+  play() {
+    this.#claim(this);
+    if (["running", "held", "halted"].includes(this.state)) {
+      this.#go();
+    } else if (this.state !== "loading") {
+      this.restart();
     }
   }
 
@@ -155,13 +167,10 @@ export class Step {
   }
 
   #pressed() {
-    this.#claim(this);
     if (this.state === "running") {
       this.#stop("held");
-    } else if (this.state === "held" || this.state === "halted") {
-      this.#go();
     } else {
-      this.restart();
+      this.play();
     }
   }
 
@@ -231,7 +240,9 @@ export class Step {
 
   async #linkToLab() {
     if (this.#scene.elsewhere === undefined) {
-      this.parts.lab.setAttribute("href", `lab.html#${await this.show.link()}`);
+      for (const [first, link] of this.parts.labs.entries()) {
+        link.setAttribute("href", `lab.html#${await this.show.link(first)}`);
+      }
     }
   }
 

@@ -25,7 +25,6 @@ export const strangers = {
   legend: [["tells", "legend.block"], [MESH_MARKS.mesh, "legend.mesh"], [MESH_MARKS.open, "legend.connection"],
     ["failed", "legend.forger"], ["lost", "legend.forged"], [MESH_MARKS.witness, "legend.witness"]],
   note: "strangers.note",
-  elsewhere: "lab.html",
   Show: Replay,
   begin: () => ({ forger, pace: 0.5 }),
   controls: (step) => [

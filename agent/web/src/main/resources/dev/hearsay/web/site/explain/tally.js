@@ -1,14 +1,4 @@
 /** What is counted for the figures of a step. */
-import { PROCESS, RUMOR } from "../common/playback.js";
-
-/** How many of those that run have heard the rumor. */
-export function informedAndUp(playback) {
-  let count = 0;
-  for (let i = 0; i < playback.n; i++) {
-    count += playback.process[i] === PROCESS.up && playback.rumor[i] !== RUMOR.none ? 1 : 0;
-  }
-  return count;
-}
 
 /** When the last one so far has heard it, ms. */
 export function lastArrival(playback) {

@@ -29,7 +29,7 @@ export class Curves {
     const lines = player.tracks.flatMap((track, i) => members ? opinions(track, i, two, horizon) : informed(track, i, two, horizon));
     const most = members ? Math.max(4, ...lines.map((line) => line.most)) : 1;
     this.#main.draw({
-      title: members ? "Suspected and failed members, summed over observers" : "Nodes that have heard the rumor, %",
+      title: members ? "Suspected and failed members, summed over observers" : "Running nodes that have heard the rumor, %",
       lines, horizon, most: members ? most : 100, now: player.now,
     });
     const sent = player.tracks.map((track, i) => packets(track, i, two, horizon));
@@ -42,7 +42,7 @@ export class Curves {
 function informed(track, i, two, horizon) {
   const { n } = track.settings;
   const of = two ? `${"AB"[i]} ` : "";
-  const heard = sampled(track.playback.curves.informed, track.playback.seen, horizon, (value) => (100 * value) / n);
+  const heard = sampled(track.playback.curves.share, track.playback.seen, horizon, (share) => 100 * share);
   const lines = [{ name: `${of}heard`, colour: COLOURS[i], points: heard }];
   if (track.theory.length > 0) {
     const points = [];

@@ -1,7 +1,7 @@
 /** What one can do to the run: shares of nodes, partitions, loss; and the list of what was done. */
 import { byId, el } from "../common/dom.js";
 import { PROCESS } from "../common/playback.js";
-import { sidesAt } from "./stages.js";
+import { groupsOf } from "./cuts.js";
 import { nodes, number, time } from "./words.js";
 
 /** Nodes that are named in the list of actions; of more, their number. */
@@ -29,7 +29,7 @@ export class Faults {
 
   heal() {
     const { player } = this.#session;
-    if (sidesAt(player.actions, player.now, 1) === null) {
+    if (player.tracks.every((track) => groupsOf(track, player.now).count === 1)) {
       this.#session.say("warn", ["Nothing is cut off at this moment: there is nothing to heal."]);
     } else {
       this.#session.act({ do: "heal" });

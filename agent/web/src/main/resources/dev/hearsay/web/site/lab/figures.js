@@ -1,6 +1,7 @@
 /** Figures of the runs, and the line that says in words what is to be seen. */
 import { byId, el, setText } from "../common/dom.js";
-import { finishOf, resultOf, winnerOf } from "./race.js";
+import { groupsOf } from "./cuts.js";
+import { finishOf, handicapOf, resultOf, winnerOf } from "./race.js";
 import { bytes, nodes, number, time } from "./words.js";
 
 /** Wall-clock time between two changes of the line, ms: a screen reader reads each. */
@@ -43,7 +44,6 @@ export class Figures {
   #rows(track, settings, sample, members) {
     const { playback } = track;
     const { packets, lost, copies } = playback.sent();
-    const rounds = Math.floor(playback.now / settings.interval);
     const common = [
       ["Packets", number(packets), "packets"], ["of these, lost", number(lost), "lost"],
       ["Trace hash", sample ? el("code", {}, sample.hash) : "…", "hash"],
@@ -51,13 +51,16 @@ export class Figures {
       ["Bytes up to then", sample ? bytes(sample.totals.bytes) : "…", "bytes"], ["Seed", String(settings.seed), "seed"],
     ];
     if (members) {
-      return [["Members up", `${number(playback.up)} of ${number(settings.n)}`, "up"], ["Protocol periods", number(rounds), "rounds"],
+      return [["Members up", `${number(playback.up)} of ${number(settings.n)}`, "up"],
+        ["Protocol periods", number(Math.floor(playback.now / settings.interval)), "rounds"],
         ["Packets per member and second", playback.now > 0 ? number((1000 * packets) / settings.n / playback.now) : "–", "rate"], ...common];
     }
-    return [["Heard", `${number(playback.informed)} of ${number(settings.n)}`, "informed"],
-      ["Half heard after", reached(playback, settings.n / 2), "half"],
-      ["All heard after", reached(playback, settings.n), "all"],
-      ["Rounds", settings.protocol === "broadcast" ? "–" : number(rounds), "rounds"],
+    const all = playback.allHeardAt;
+    const rounds = all === null ? "not yet" : (all / settings.interval).toFixed(1);
+    return [["Heard, of those that run", heard(playback), "informed"],
+      ["Half heard after", halfHeard(playback), "half"],
+      ["All heard after", all === null ? "not yet" : time(all), "all"],
+      ["Rounds until then", settings.protocol === "broadcast" ? "–" : rounds, "rounds"],
       ["Copies of the rumor per node", number(copies / settings.n), "copies"], ...common];
   }
 
@@ -66,17 +69,17 @@ export class Figures {
     if (player.forking) {
       return `Replaying the run from its seed: ${time(player.forking.done)} of ${time(player.forking.of)}.`;
     }
-    const result = resultOf(finishes, settings, members);
+    const allRun = player.tracks.every(({ playback }) => playback.up === playback.n);
+    const result = resultOf(finishes, settings, members ? "all knew of the crash" : allRun ? "all had heard" : "all that run had heard");
     if (result !== "") {
-      return result;
+      return result + handicapOf(settings);
     }
     const texts = player.tracks.map((track, i) => {
       const { playback } = track;
       const of = settings.length === 2 ? `${"AB"[i]}: ` : "";
-      if (members) {
-        return `${of}${membersInWords(playback)}`;
-      }
-      return `${of}informed ${number(playback.informed)} of ${number(settings[i].n)}`;
+      const { count } = groupsOf(track, player.now);
+      const split = count > 1 ? `split into ${count} groups, ` : "";
+      return `${of}${split}${members ? membersInWords(playback) : `informed ${heard(playback)}${allRun ? "" : " that run"}`}`;
     });
     const after = `${texts.join("; ")} after ${time((members ? null : finishes[0]) ?? player.now)}`;
     const over = player.settled && !members ? ", and no node spreads it any more" : "";
@@ -104,18 +107,16 @@ function membersInWords(playback) {
   return `${nodes(playback.up)} up of ${number(playback.n)}, ${number(suspected)} suspected and ${number(failed)} declared failed by some node`;
 }
 
-/** When so many had heard it, as far as was shown. */
-function reached(playback, count) {
-  const series = playback.curves.informed;
-  let low = 0;
-  let high = series.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (series.valueAt(middle * series.step) >= count) {
-      high = middle;
-    } else {
-      low = middle + 1;
+function heard(playback) {
+  return `${number(playback.informedAndUp)} of ${number(playback.up)}`;
+}
+
+/** When half of those that run had first heard it, up to the moment shown. */
+function halfHeard({ curves: { share }, now }) {
+  for (let i = 0; i < share.length && i * share.step <= now; i++) {
+    if (share.valueAt(i * share.step) >= 0.5) {
+      return time(i * share.step);
     }
   }
-  return low < series.length ? time(low * series.step) : "not yet";
+  return "not yet";
 }

@@ -40,7 +40,7 @@ export class Legend {
     const packets = members ? OF_CLUSTER : [...new Set(settings.flatMap((one) => (one.protocol === "broadcast" ? OF_BROADCAST : OF_GOSSIP)))];
     byId("legend").replaceChildren(
       el("ul", { "aria-label": "Nodes" }, ...[...server, ...nodes].map(([shape, opinion, text]) => entry(text, (context, at, size) =>
-        drawNode(context, at, at, size * 0.42, shape, opinion, palette))), entry("cut off", (context, at, size) => {
+        drawNode(context, at, at, size * 0.42, shape, opinion, palette))), entry("cut off; a color for each group", (context, at, size) => {
         drawGround(context, size, palette);
         drawNode(context, at, at, size * 0.36, members ? "member" : "blank", NONE, palette);
       })),

@@ -6,12 +6,17 @@ const CHARACTERS_MOST = 8000;
 /** {settings: [A] or [A, B], actions, problems}. Never fails: what cannot be read has its default and a problem in words. */
 export async function readLink(engine, link) {
   const [first, second, ...rest] = link.replace(/^#/, "").split(BESIDE);
-  const a = await engine.parse(first);
   if (second === undefined) {
-    return { settings: [a.settings], actions: a.actions, problems: a.problems };
+    const { settings, actions, problems } = await engine.parse(first);
+    return { settings: [settings], actions, problems };
   }
+  const parts = first.split("&");
+  const isActions = (part) => part.startsWith("do=");
+  const a = await engine.parse(parts.filter((part) => !isActions(part)).join("&"));
   const b = await engine.parse(second);
-  const problems = [...a.problems, ...b.problems.map((problem) => `B: ${problem}`)];
+  // Actions may name the nodes of the larger side.
+  const { actions, problems: ofActions } = await engine.parse([`n=${Math.max(a.settings.n, b.settings.n)}`, ...parts.filter(isActions)].join("&"));
+  const problems = [...a.problems, ...ofActions, ...b.problems.map((problem) => `B: ${problem}`)];
   if (rest.length > 0) {
     problems.push("'versus' appears more than once: two settings can be compared, the others are left out");
   }
@@ -20,9 +25,9 @@ export async function readLink(engine, link) {
   }
   if ((a.settings.protocol === "swim") !== (b.settings.protocol === "swim")) {
     problems.push("B: 'protocol': SWIM and a rumor have no curve in common and cannot be compared: B is left out");
-    return { settings: [a.settings], actions: a.actions, problems };
+    return { settings: [a.settings], actions, problems };
   }
-  return { settings: [a.settings, b.settings], actions: a.actions, problems };
+  return { settings: [a.settings, b.settings], actions, problems };
 }
 
 /** What stands behind '#': {link, complete}. If the actions name so many nodes that nobody could read the link, it is without them. */

@@ -86,7 +86,12 @@ async function start() {
     byId("stages").focus();
   });
   // On a phone, the stage comes first and settings are unfolded by who wants them.
-  byId("settings-fold").open = matchMedia("(min-width: 861px)").matches;
+  const wide = matchMedia("(min-width: 861px)");
+  byId("settings-fold").open = wide.matches;
+  // There the faults also come before the legend, so that they share the screen with the stage.
+  const placeLegend = () => byId(wide.matches ? "status" : "faults").after(byId("legend"));
+  wide.addEventListener("change", placeLegend);
+  placeLegend();
   const theme = byId("theme");
   theme.value = chosenTheme();
   theme.addEventListener("change", () => chooseTheme(theme.value));

@@ -1,7 +1,6 @@
 /** When each run has reached its goal, and which of two has won. */
 import { PROCESS } from "../common/playback.js";
-import { informedAndUp, lastArrival } from "../explain/tally.js";
-import { nameOf } from "./settings.js";
+import { nameOf, partnersOf } from "./settings.js";
 import { time } from "./words.js";
 
 /**
@@ -11,7 +10,7 @@ import { time } from "./words.js";
  */
 export function finishOf(playback, members) {
   if (!members) {
-    return playback.up > 0 && informedAndUp(playback) === playback.up ? lastArrival(playback) : null;
+    return playback.allHeardAt;
   }
   const down = playback.process.filter((process) => process === PROCESS.down).length;
   const known = playback.process.every((process, member) => playback.failing[member] === (process === PROCESS.down ? playback.n - down : 0));
@@ -32,9 +31,15 @@ export function winnerOf(finishes) {
   return finishes.length < 2 || a === b || time(a) === time(b) ? -1 : a < b ? 0 : 1;
 }
 
-/** The result of a comparison as a sentence; "" while neither side has finished. */
-export function resultOf(finishes, settings, members) {
-  const goal = members ? "all knew of the crash" : "all had heard";
+/** Says so if two kinds of gossip differ in their partners a round, which outweighs the kind; otherwise "". */
+export function handicapOf(settings) {
+  const [a, b] = settings.map(partnersOf);
+  return a && b && a !== b && settings[0].protocol !== settings[1].protocol
+    ? ` The race is uneven: in each round, A calls ${a} and B calls ${b}. Set the fan-out to ${Math.min(a, b)} to make it even.` : "";
+}
+
+/** The result of a comparison as a sentence; "" while neither side has finished. @param goal what the winner has reached, in words */
+export function resultOf(finishes, settings, goal) {
   const winner = winnerOf(finishes);
   if (winner < 0) {
     return finishes.length < 2 || finishes.includes(null) ? "" : `A tie: ${goal} after ${time(finishes[0])} on both sides.`;

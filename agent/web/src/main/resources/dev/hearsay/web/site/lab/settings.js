@@ -92,12 +92,9 @@ export class SettingsForm {
     if (rule) {
       return;
     }
-    const settings = this.#session.settings.map((one, i) => (i === index ? this.#changed(one, spec, value) : one));
-    if (settings.length === 2 && isCluster(settings[0]) !== isCluster(settings[1])) {
-      mark(inputs[index], problem, "SWIM and a rumor have no curve in common: both of A and B must be SWIM, or neither");
-      return;
-    }
-    this.#load(settings);
+    // SWIM and a rumor have no curve in common, so the other side follows from one to the other.
+    const both = spec.name === "protocol" && isCluster({ protocol: value }) !== this.#session.members;
+    this.#load(this.#session.settings.map((one, i) => (both || i === index ? this.#changed(one, spec, value) : one)));
   }
 
   /** From a rumor to a cluster or back, what is usual for the one makes no sense for the other. */
@@ -153,7 +150,7 @@ export class SettingsForm {
         input.hidden = i >= settings.length;
         input.disabled = !applies[i];
         if (i < settings.length) {
-          input.value = String(settings[i][spec.name]);
+          input.value = String(applies[i] ? settings[i][spec.name] : (spec.name === "fanout" && partnersOf(settings[i])) || "–");
           mark(input, problem, "");
         }
       });
@@ -183,6 +180,11 @@ export function valueOf(spec, text, protocol) {
 export function nameOf(protocol) {
   return { push: "Push", pull: "Pull", "push-pull": "Push-pull", "push-then-pull": "Push, then pull", swim: "SWIM",
     broadcast: "Central server" }[protocol] ?? protocol;
+}
+
+/** How many others a node calls in each round; 0 for a server's clients. */
+export function partnersOf({ protocol, fanout }) {
+  return { pull: 1, "push-pull": 1, broadcast: 0 }[protocol] ?? fanout;
 }
 
 function rangeOf(spec, protocol) {

@@ -48,7 +48,9 @@ async function showScenario(session) {
   const link = byId("scenario-download");
   URL.revokeObjectURL(link.href);
   try {
-    const text = await session.engine.scenario(session.settings[Number(byId("scenario-of").value)], session.player.actions);
+    // The side's own actions, which leave out the nodes that only the other side has.
+    const { settings, actions, refused } = session.player.tracks[Number(byId("scenario-of").value)];
+    const text = await session.engine.scenario(settings, actions.filter((action) => !refused.some((one) => one.action === action)));
     byId("scenario-text").value = text;
     link.href = URL.createObjectURL(new Blob([text], { type: "application/yaml" }));
     link.hidden = false;

@@ -1,12 +1,12 @@
 /** The pictures of A and B: made anew for new runs, drawn for each frame, touched by pointers. */
 import { byId, el, svg } from "../common/dom.js";
 import { Stage } from "../common/stage.js";
+import { groupsOf } from "./cuts.js";
 import { nameOf } from "./settings.js";
 import { number } from "./words.js";
 
 /** Pixels that a pointer moves before it draws a line rather than chooses a node. */
 const DRAG_LEAST = 12;
-
 
 export class Stages {
   #session;
@@ -33,7 +33,7 @@ export class Stages {
       const track = player.tracks[i];
       if (track && track.playback.n === stage.n) {
         stage.draw(track.playback, player.now, {
-          sides: sidesAt(player.actions, player.now, stage.n),
+          groups: groupsOf(track, player.now).groups,
           viewer: asSeen ? selected : -1,
         });
       }
@@ -120,24 +120,6 @@ export class Stages {
       this.#session.say("warn", ["All nodes are on one side of this line: nothing is cut off."]);
     }
   }
-}
-
-/** Who is cut off from the rest at a moment: by node 1 or 0; null if nobody is. */
-export function sidesAt(actions, now, n) {
-  let last = null;
-  for (const action of actions) {
-    if (action.at <= now && (action.do === "partition" || action.do === "heal")) {
-      last = action;
-    }
-  }
-  if (last === null || last.do === "heal") {
-    return null;
-  }
-  const sides = new Uint8Array(n);
-  last.nodes.filter((node) => node < n).forEach((node) => {
-    sides[node] = 1;
-  });
-  return sides;
 }
 
 function nodesWhere(sides, value) {
