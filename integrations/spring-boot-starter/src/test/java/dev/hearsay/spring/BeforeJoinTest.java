@@ -137,11 +137,11 @@ class BeforeJoinTest {
     @Test
     void aConstructorsRequestToAKeyWaitsForTheJoinBeforeItsTimeoutBegins() {
         RequestType<byte[], byte[]> type = RequestType.of("read");
+        var unused = running.entities("lot", key -> key)
+                .onRequest(type, (lot, row) -> row)
+                .build();
         inConstructor(seeded, cluster -> {
-                    var entities = cluster.entities("lot", key -> key)
-                            .onRequest(type, (lot, row) -> row)
-                            .build();
-                    var reply = entities.request("1", type, new byte[0]);
+                    var reply = cluster.entities("lot").request("1", type, new byte[0]);
                     boolean joined = !cluster.lifecycle().phase().arriving();
                     get(reply);
                     return joined;
@@ -173,7 +173,6 @@ class BeforeJoinTest {
                         "loaded",
                         cluster -> cluster.partitions()
                                 .among("role", "none")
-                                .onAcquire((partition, state) -> {})
                                 .build()
                                 .loaded()));
     }
