@@ -14,6 +14,7 @@ import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.node.callback.Replies;
+import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.request.Interception;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.CallLimiter;
@@ -64,11 +65,23 @@ final class KeyRequests {
         byte[] body = new KeyCall(key, type.name(), bytes).encode();
         return host.context().feature(Interception.class).send(type.name(), headers -> {
             Search<R> search = new Search<>(map.get().partition(key), type, headers, body);
-            if (!host.promises().post(CallLimiter.Kind.REQUEST, body.length, search::askOwner)) {
-                search.refuse();
-            }
+            admit(search);
             return search.result;
         });
+    }
+
+    private void admit(Search<?> search) {
+        OpenRequests open = host.context().feature(NodePartitions.class).openRequests;
+        List<String> owners = map.get().ownersOf(search.partition);
+        String owner = owners.isEmpty() ? "" : owners.get(0);
+        if (!open.add(owner)) {
+            search.refuse(owner, "the waiting requests to its owner have reached the limit of maxRequestsInFlight");
+            return;
+        }
+        var unused = Promises.outcome(search.result).whenComplete((reply, failure) -> open.remove(owner));
+        if (!host.promises().post(CallLimiter.Kind.REQUEST, search.body.length, search::askOwner)) {
+            search.refuse(host.name(), host.promises().limiter().refusal());
+        }
     }
 
     private static void checkSize(String what, int bytes, int most) {
@@ -109,11 +122,9 @@ final class KeyRequests {
         }
 
         /** On the caller's thread. */
-        void refuse() {
+        void refuse(String member, String reason) {
             ended = true;
-            result.completeExceptionally(new OverloadedException(
-                    host.name(),
-                    this + " was not sent: " + host.promises().limiter().refusal()));
+            result.completeExceptionally(new OverloadedException(member, this + " was not sent: " + reason));
         }
 
         void askOwner() {

@@ -37,6 +37,7 @@ import java.util.stream.Stream;
 /** All partition maps of one node. Runs on the loop, unless stated otherwise. */
 public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     final Counters<HandoffLog.Count> counters = new Counters<>("hearsay.", HandoffLog.Count.class);
+    final OpenRequests openRequests;
 
     private final Host host;
     private final Arrival arrival;
@@ -73,6 +74,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     /** Starts nothing; any thread. */
     public NodePartitions(FeatureContext context) {
         this.host = new Host(context, context.callbacks());
+        this.openRequests = new OpenRequests(context.setup().messages().maxRequestsInFlight());
         this.arrival = new Arrival(host, this::onMembersChanged);
         this.serving = context.lifecycle().serving();
         serving.observe(this::onMembersChanged);

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member whose processor needs 10 ms for each call. */
 class FloodedMemberTest {
@@ -81,5 +83,33 @@ class FloodedMemberTest {
 
         assertFalse(pool.await(flooded.shutdown(), ofMinutes(1)).lostData());
         assertEquals("last", valueElsewhere());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void surplusRequestsToKeysNeverWaitForTheLoop(boolean toEntities) {
+        RequestType<byte[], byte[]> work = RequestType.of("work");
+        other.entities("rows", key -> key)
+                .onRequest(work, (row, payload) -> payload)
+                .build();
+        other.partitions()
+                .amongHolders()
+                .onRequest(work, request -> request.payload())
+                .build();
+        var entities = flooded.entities("rows");
+        var partitions = flooded.partitions().amongHolders().build();
+        pool.run(ofSeconds(5));
+
+        List<CompletableFuture<byte[]>> open = new ArrayList<>();
+        for (int i = 0; i < 10_000; i++) {
+            byte[] payload = {1};
+            open.add(
+                    toEntities ? entities.request("k" + i, work, payload) : partitions.request("k" + i, work, payload));
+        }
+        open.removeIf(CompletableFuture::isCompletedExceptionally);
+
+        assertEquals(3840, open.size());
+        assertFalse(pool.await(flooded.shutdown(), ofSeconds(5)).lostData());
+        open.forEach(CompletableFuture::join);
     }
 }
