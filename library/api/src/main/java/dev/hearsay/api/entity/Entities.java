@@ -100,8 +100,8 @@ public interface Entities<E> extends AutoCloseable {
      * Handles the requests of one name. It may block, also for a request to another key. A cycle of such requests ends in
      * a timeout.
      *
-     * <p>A load or handler that has not ended 20 s after its caller gave up is interrupted and abandoned: the entity is
-     * dropped, and the key's next request gets a new one.
+     * <p>A load or handler that has not ended 20 s after its caller gave up is interrupted. A handler keeps its key
+     * until it ends, so give its calls a timeout, and complete every future. The next request then gets a new entity.
      *
      * @param <E> the class of the entities
      * @param <Q> the type of the payload
@@ -139,7 +139,7 @@ public interface Entities<E> extends AutoCloseable {
 
         /**
          * Sets what hears of each dropped entity and its key, to free resources. It runs after the entity's last handler,
-         * unless that was abandoned, and before the key's next load. A crash skips it, so it must not be needed to save data.
+         * unless that outlasts a shutdown, and before the key's next load. A crash skips it, so it must not be needed to save data.
          */
         Builder<E> onDrop(BiConsumer<String, E> action);
 

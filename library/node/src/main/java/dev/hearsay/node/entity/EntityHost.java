@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * outlives the time in which this member was its key's only owner.
  */
 final class EntityHost<E> {
-    /** Drops a key's entity: for the application, and after an abandoned handler that may have written behind its back. */
+    /** Drops a key's entity: for the application, and after an interrupted handler that may have written behind its back. */
     static final RequestType<byte[], byte[]> EXPIRE = RequestType.of("hearsay.expire");
 
     /** The partitions' calls are short, except for a release that waits. A guess at how many of those leave room. */
@@ -139,14 +139,21 @@ final class EntityHost<E> {
             turn.task.run(call::start);
             // First, so that the end of the turn counts this worker as free, and starts no other.
             table.onReturned();
-            var unused = call.stage.whenComplete(call::end);
+            if (call.stage == null) {
+                call.end(Envelope.notStarted(context.name()), null);
+            } else {
+                var unused = call.stage.whenComplete(call::end);
+            }
         }
     }
 
     /** The application's part of one turn. */
     private final class Call {
         private final Turn<E> turn;
-        private CompletionStage<byte[]> stage = CompletableFuture.completedFuture(new byte[0]);
+
+        /** Null after {@code onDrop}, and if the turn was interrupted before its start. */
+        private @Nullable CompletionStage<byte[]> stage;
+
         private boolean loadFailed;
         private boolean handlerStarted;
 
@@ -214,15 +221,15 @@ final class EntityHost<E> {
         }
 
         void end(byte[] reply, @Nullable Throwable failure) {
+            if (handlerStarted && turn.interrupted) {
+                var unused = started.thenCompose(partitions -> partitions.request(turn.key(), EXPIRE, new byte[0]));
+            }
             if (failure != null && turn.job != null && onFailure(turn.job, Promises.cause(failure))) {
                 wakeWorkers();
                 return;
             }
             boolean keepEntity = failure == null || !handlerStarted || Promises.cause(failure) instanceof Refusal;
             if (!table.end(turn, keepEntity)) {
-                if (handlerStarted) {
-                    var unused = started.thenCompose(partitions -> partitions.request(turn.key(), EXPIRE, new byte[0]));
-                }
                 return;
             }
             if (turn.job != null) {

@@ -38,13 +38,13 @@ final class EntityReports {
                 "check the database. For a key that does not exist, throw a Refusal");
     }
 
-    void abandoned(String call) {
-        add(Figure.ENTITY_CALLS_ABANDONED, 1);
+    void stuck(String call) {
         observe(
                 ConditionKind.ENTITY_STUCK,
-                call + " of " + this + " has been abandoned after " + EntityTable.OVERDUE_TICKS
-                        + " s in which no caller waited for it",
-                "give the database's calls a timeout, and complete every future that a handler returns");
+                call + " of " + this + " is interrupted after " + EntityTable.OVERDUE_TICKS
+                        + " s in which no caller waited for it. A handler blocks its key until it ends",
+                "give the database's calls a timeout, and complete every future that a handler returns. "
+                        + "A restart of this member frees the key");
     }
 
     void backlog(String symptom) {

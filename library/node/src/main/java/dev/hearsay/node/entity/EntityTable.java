@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *   running     a turn has begun, and its stage is incomplete     running
  * </pre>
  *
- * Any other key is forgotten. The keys of a released partition get no further turn.
+ * Any other key is forgotten. A handler keeps its key until it ends, however late, because it may still write. The keys of a released partition get no further turn.
  *
  * <p>A request can go to another member until its handler starts. So no turn begins while the application's readiness is
  * {@linkplain Serving#isInDoubt in doubt}, and a member that stands back passes its requests on.
@@ -44,7 +44,7 @@ final class EntityTable<E> {
     /** A quarter of what one member may send by default, so that a hot key leaves room for the others. */
     static final int MAX_QUEUED = 1000;
 
-    /** How long a turn may last once nobody waits for it. Twice the default timeout of a request. */
+    /** How long a turn may last uninterrupted once nobody waits for it. Twice the default timeout of a request. */
     static final int OVERDUE_TICKS = 20;
 
     /** Half of the default timeout of a request. */
@@ -101,6 +101,9 @@ final class EntityTable<E> {
         final InterruptibleTask task = new InterruptibleTask();
         private final Key<E> key;
         private int overdueTicks;
+
+        /** Whether it was told to end. Another member may then have the key by the time that it does. */
+        volatile boolean interrupted;
 
         private Turn(Key<E> key, @Nullable Job<E> job, @Nullable E entity) {
             this.key = key;
@@ -329,7 +332,7 @@ final class EntityTable<E> {
         Key<E> key = turn.key;
         key.turn = null;
         running.remove(key);
-        if (!keepEntity) {
+        if (!keepEntity || turn.interrupted) {
             drop(key);
         }
         key.partition.turns--;
@@ -465,21 +468,38 @@ final class EntityTable<E> {
         if (turn == null || (turn.job != null && !turn.job.request().isCancelled())) {
             return;
         }
-        if (++turn.overdueTicks > OVERDUE_TICKS) {
-            reports.abandoned(
-                    turn.job == null
-                            ? "a call of onDrop"
-                            : "a request '" + turn.job.handler().type().name() + "'");
+        if (++turn.overdueTicks <= OVERDUE_TICKS) {
+            return;
+        }
+        reports.stuck(
+                turn.job == null
+                        ? "a call of onDrop"
+                        : "a request '" + turn.job.handler().type().name() + "'");
+        if (turn.overdueTicks == OVERDUE_TICKS + 1) {
+            reports.add(Figure.ENTITY_CALLS_ABANDONED, 1);
+            // Without an entity the turn is a load or onDrop, which write nothing.
+            if (key.entity == null) {
+                end(turn, false);
+            }
             abandon(turn);
         }
     }
 
     private void abandon(Turn<E> turn) {
-        end(turn, false);
-        turn.task.interrupt();
+        interrupt(turn);
         if (turn.job != null) {
             turn.job.reply().completeExceptionally(new IllegalStateException("the handler has been abandoned"));
         }
+    }
+
+    private void interrupt(Turn<E> turn) {
+        turn.interrupted = true;
+        turn.task.interrupt();
+    }
+
+    /** Interrupts the running turns, because their keys are about to move whether or not they have ended. */
+    synchronized void interruptAll() {
+        running.forEach(key -> interrupt(requireNonNull(key.turn)));
     }
 
     /** The node has stopped, and its timers with it. So no release may wait for a turn. */
@@ -487,6 +507,10 @@ final class EntityTable<E> {
         stopped = true;
         Stream.concat(running.stream(), runQueue.stream())
                 .forEach(key -> takeJobs(key).forEach(this::shed));
-        new ArrayList<>(running).forEach(key -> abandon(requireNonNull(key.turn)));
+        for (Key<E> key : new ArrayList<>(running)) {
+            Turn<E> turn = requireNonNull(key.turn);
+            end(turn, false);
+            abandon(turn);
+        }
     }
 }

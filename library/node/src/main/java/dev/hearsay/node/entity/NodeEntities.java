@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hearsay.api.entity.Entities;
 import dev.hearsay.api.partition.Partitions;
-import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.HandsOver;
+import dev.hearsay.node.feature.Stage;
+import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.partition.NodePartitions;
 import dev.hearsay.node.partition.Subject;
 import dev.hearsay.node.runtime.Counters;
@@ -14,10 +16,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** All entity types of one node. Any thread, except for {@link #stop}. */
-public final class NodeEntities implements Feature {
+/** All entity types of one node. Any thread, except for {@link #begin} and {@link #stop}. */
+public final class NodeEntities implements HandsOver {
     /** Part of the format: members with different counts cannot share a type. */
     private static final int PARTITIONS = 1024;
+
+    /** Interrupted handlers get the last eighth of the time for moving partitions. A guess. */
+    private static final int INTERRUPT_DIVISOR = 8;
 
     private final FeatureContext context;
     private final Counters<EntityReports.Figure> figures = new Counters<>("hearsay.", EntityReports.Figure.class);
@@ -65,8 +70,17 @@ public final class NodeEntities implements Feature {
     }
 
     @Override
+    public Step begin(Stage stage, TimeLeft time) {
+        if (stage == Stage.MOVE_PARTITIONS) {
+            long nanos = time.nanos() - time.nanos() / INTERRUPT_DIVISOR;
+            context.loop().schedule(() -> tables.forEach(EntityTable::interruptAll), nanos);
+        }
+        return Step.DONE;
+    }
+
+    @Override
     public CompletableFuture<Void> stop() {
         tables.forEach(EntityTable::stop);
-        return Feature.super.stop();
+        return HandsOver.super.stop();
     }
 }

@@ -262,15 +262,30 @@ class EntitiesTest {
     }
 
     @SimulatedTest(nodes = 1, seeds = 1)
-    void futureThatNeverCompletesIsAbandoned(SimulatedClustersBuilder builder) {
+    void stuckHandlerKeepsItsKeyUntilItEnds(SimulatedClustersBuilder builder) {
         begin(builder);
         assertInstanceOf(RequestTimeoutException.class, failureOf(lots.request("a", LATER, "")));
+        CompletableFuture<Long> next = lots.request("a", READ.withTimeout(ofSeconds(2000)), "");
+        clusters.run(ofSeconds(1000));
+        assertFalse(next.isDone());
+        assertTrue(house.conditions(0).contains("entity_stuck"));
+        assertEquals(1, house.figure(0, "entity_calls_abandoned"));
+
+        house.prices.put("a", 3L);
+        house.futures.get(0).complete(3L);
+        assertEquals(3, clusters.await(next, ofSeconds(3)));
+    }
+
+    @SimulatedTest(nodes = 1, seeds = 1)
+    void handlerThatNobodyWaitsForIsInterrupted(SimulatedClustersBuilder builder) {
+        begin(builder);
+        assertInstanceOf(RequestTimeoutException.class, failureOf(lots.request("a", RAISE, 900_000L)));
         CompletableFuture<Long> next = lots.request("a", READ.withTimeout(ofSeconds(30)), "");
         clusters.run(ofSeconds(19));
         assertFalse(next.isDone());
-        assertEquals(0, clusters.await(next, ofSeconds(3)));
-        assertEquals(List.of("n0 load a", "n0 drop a", "n0 load a"), house.events);
-        assertTrue(house.conditions(0).contains("entity_stuck"));
+        // The interrupt ends the handler's sleep, so it writes.
+        assertEquals(1, clusters.await(next, ofSeconds(3)));
+        assertEquals(List.of("n0 load a", "n0 drop a", "n0 load a"), house.events.subList(0, 3));
     }
 
     @SimulatedTest(nodes = 1, seeds = 1)

@@ -122,7 +122,7 @@ class EntityMovesTest {
     }
 
     @SimulatedTest(nodes = 2, seeds = 2)
-    void abandonedHandlerThatWritesLateMakesTheNextOwnerReload(SimulatedClustersBuilder builder) {
+    void nextOwnerWaitsForAStuckHandlerHoweverLong(SimulatedClustersBuilder builder) {
         house = new AuctionHouse(builder);
         clusters = house.clusters;
         house.start(0, settings -> settings);
@@ -132,13 +132,25 @@ class EntityMovesTest {
         });
         clusters.run(ofMillis(100));
         house.start(1, settings -> settings);
-        clusters.run(ofSeconds(30));
-        keys(8).forEach(key -> assertEquals(0, house.read(1, key)));
+        clusters.run(ofSeconds(300));
+        keys(8).forEach(key -> assertThrows(CompletionException.class, () -> house.read(1, key)));
 
         keys(8).forEach(key -> house.prices.put(key, 3L));
         house.futures.forEach(future -> future.complete(3L));
-        clusters.run(ofMillis(100));
         keys(8).forEach(key -> assertEquals(3, house.read(1, key)));
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 2)
+    void shutdownInterruptsASlowHandlerBeforeItsKeyMoves(SimulatedClustersBuilder builder) {
+        begin(builder);
+        String key = house.keyOf(1);
+        var unused = house.on(0).request(key, RAISE.withTimeout(ofSeconds(100)), 90_000L);
+        clusters.run(ofMillis(100));
+        clusters.await(clusters.cluster(1).leave(), ofSeconds(30));
+
+        // The interrupt ends the handler's sleep, so it writes.
+        assertEquals(1, house.read(0, key));
+        assertEquals(List.of("n1 load " + key, "n1 drop " + key, "n0 load " + key), house.events);
     }
 
     @SimulatedTest(nodes = 2, seeds = 2)
