@@ -4,8 +4,9 @@ package dev.hearsay.api;
 public interface ShutdownReport {
     /**
      * Returns whether the member has failed to hand over shared state or partition states, although the cluster may
-     * still be running. The result is false for the {@linkplain #lastMember last member}, and for shared state that
-     * the member's store keeps. The result is also true if a subscriber may miss this member's messages without a gap.
+     * still be running. The result is false for the {@linkplain #lastMember last member}. It is true even if
+     * a state file has the data, which returns only if a member starts with that file. The result is also true if a
+     * subscriber may miss this member's messages without a gap.
      */
     boolean lostData();
 
@@ -13,7 +14,7 @@ public interface ShutdownReport {
      * Returns whether all other members had stopped or were stopping too, so that no member could take the data. The
      * result is false for a member that has missed its cluster: it never became ready, or its seeds have addresses, none
      * of them its own, and it never met another member. {@link Bootstrap#ALWAYS} turns the second case off.
-     * A failed member counts as stopped if its machine refuses connections, or if another member has replaced it.
+     * A failed member counts as stopped if its machine refuses connections, or if a complete list has dropped it.
      * A restarting member counts as stopped only if this member restarts too, and has no unconfirmed writes.
      */
     boolean lastMember();

@@ -1,7 +1,6 @@
 package dev.hearsay.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Logger;
@@ -27,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
-/** Members that stop together warn that their state files have to return, unless they are the whole cluster. */
+/** Members that stop together report a loss and say that their state files can undo it, unless they are the whole cluster. */
 class StateFileWarningTest {
     @TempDir
     Path folder;
@@ -50,7 +49,7 @@ class StateFileWarningTest {
 
     @ParameterizedTest(name = "{0} stop, cut off: {1}")
     @CsvSource({"1, true", "2, true", "2, false"})
-    void eachCutOffMemberWarns(int size, boolean cutOff) throws Exception {
+    void eachCutOffMemberReportsALoss(int size, boolean cutOff) throws Exception {
         Cluster far = nodes.start("far");
         List<Cluster> near = new ArrayList<>();
         for (int i = 0; i < size; i++) {
@@ -78,7 +77,7 @@ class StateFileWarningTest {
                     near.stream().map(Cluster::shutdown).toList();
             for (CompletableFuture<ShutdownReport> stop : stops) {
                 ShutdownReport report = stop.get(20, TimeUnit.SECONDS);
-                assertFalse(report.lostData());
+                assertEquals(cutOff && report.entriesNotHandedOver() > 0, report.lostData());
                 // The first may still hand its state to the second.
                 withoutSuccessor += report.entriesNotHandedOver() > 0 ? 1 : 0;
             }

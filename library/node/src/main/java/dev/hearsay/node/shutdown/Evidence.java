@@ -5,11 +5,8 @@ import java.util.Set;
 
 /** What a stopping member knows at one moment. {@link Succession} decides from nothing else. */
 record Evidence(Own own, Search search, Others others) {
-    /**
-     * @param stored whether a state file keeps the data
-     * @param lostElsewhere whether another step has lost partition states or messages
-     */
-    record Own(boolean restarts, Data data, boolean stored, boolean lostElsewhere) {}
+    /** @param lostElsewhere whether another step has lost partition states or messages */
+    record Own(boolean restarts, Data data, boolean lostElsewhere) {}
 
     /**
      * @param nanos the time since the handoff began, or since the last offer began or ended

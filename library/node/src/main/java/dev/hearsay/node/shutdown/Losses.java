@@ -69,15 +69,6 @@ public final class Losses implements Feature {
         if (outcome == Succession.LOST) {
             logLoss();
             logSilent(context.feature(NodePresence.class).absentees());
-        } else if (stored && writes > 0 && outcome == Succession.DONE) {
-            log.warn(
-                    "member '{}' stops while {} own writes are unconfirmed. They are only in its state file, and are lost unless a member starts with that file and joins the cluster",
-                    context.name(),
-                    writes);
-        } else if (stored && entries > 0 && outcome == Succession.DONE) {
-            log.warn(
-                    "member '{}' stops without a successor for the shared state. Recent writes may be only in its state file and those of members that have stopped too, and are lost unless a member starts with such a file and joins the cluster",
-                    context.name());
         } else if (!stored && entries > 0 && state.hasStore()) {
             log.warn(
                     "member '{}' leaves with the only copy of the shared state: no member stays, and its state file is failing or gone. What the file lacks is lost, unless another member has stored it",
@@ -104,10 +95,14 @@ public final class Losses implements Feature {
     }
 
     private void logLoss() {
+        boolean stored = context.feature(NodeSharedState.class).isStored();
         log.error(
-                "member '{}' has failed to hand over its data, so whatever only this member had is lost ({}). Check that a ready member is reachable and has room, or raise the shutdown timeout",
+                "member '{}' has failed to hand over its data, so whatever only this member had is lost ({}). {}Check that a ready member is reachable and has room, or raise the shutdown timeout",
                 context.name(),
-                report);
+                report,
+                stored
+                        ? "Its shared state returns if a member starts with its state file and joins the cluster. "
+                        : "");
     }
 
     private void logSilent(List<String> members) {

@@ -132,7 +132,7 @@ final class StateHandoffStep {
                 : !context.lifecycle().hasArrived() && context.joining();
         boolean absent = !presence.absentees().isEmpty();
         return new Evidence(
-                new Evidence.Own(intent.restarts || intent.restartSeconds > 0, data, state.isStored(), lostElsewhere),
+                new Evidence.Own(intent.restarts || intent.restartSeconds > 0, data, lostElsewhere),
                 new Evidence.Search(
                         core.isTransferring() ? Offer.TRANSFERRING : offer,
                         loop.nanoTime() - since,

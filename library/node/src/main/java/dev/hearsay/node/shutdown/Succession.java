@@ -10,7 +10,7 @@ import dev.hearsay.node.shutdown.Evidence.Search;
  *
  * <p>Another member counts as stopped only on evidence: that member has said so, or its process has ended. A silent
  * member may be hung or cut off, so the handoff waits for that member until the deadline. It then reports a loss if that
- * member may lack something. A state file changes only that report: the member cannot know whether its file will ever be opened again.
+ * member may lack something. A state file changes nothing: the member cannot know whether its file will ever be opened again.
  */
 enum Succession {
     /** The core offers the state to the members that it lists. */
@@ -74,9 +74,7 @@ enum Succession {
             return LAST_MEMBER;
         }
         return known.own().lostElsewhere()
-                        || (leavesStateBehind(known)
-                                && !known.own().stored()
-                                && !known.others().current())
+                        || (leavesStateBehind(known) && !known.others().current())
                 ? LOST
                 : DONE;
     }

@@ -33,14 +33,12 @@ class SuccessionTest {
             DONE        | NONE               | ENDED        |     0 | RUNNING SILENT     | absent newCandidate
             LAST_MEMBER | NONE               | ENDED        |     0 | STOPPING           | ''
             ANNOUNCE    | NONE               | ENDED        |   999 | RUNNING            | lostElsewhere
-            LOST        | NONE               | ENDED        |  1000 | RUNNING            | lostElsewhere stored
+            LOST        | NONE               | ENDED        |  1000 | RUNNING            | lostElsewhere
             LAST_MEMBER | NONE               | ENDED        |     0 | STOPPING           | lostElsewhere
             # The offer has failed.
             OFFER       | VALUES             | ENDED        |  5000 | RUNNING            | seedsAsked newCandidate
             SEARCH      | VALUES             | ENDED        |  2000 | ENDED              | ''
             SEARCH      | UNCONFIRMED_WRITES | ENDED        | 60000 | SILENT             | seedsAsked absent
-            SEARCH      | UNCONFIRMED_WRITES | ENDED        | 60000 | SILENT             | seedsAsked absent stored
-            DONE        | UNCONFIRMED_WRITES | ENDED        |  1000 | SILENT             | seedsAsked stored
             LOST        | UNCONFIRMED_WRITES | ENDED        |  1000 | SILENT             | seedsAsked
             SEARCH      | VALUES             | ENDED        | 60000 | SILENT             | seedsAsked absent
             SEARCH      | VALUES             | ENDED        | 60000 | SILENT             | seedsAsked absent current
@@ -65,7 +63,6 @@ class SuccessionTest {
             DONE        | VALUES             | NOT_MADE     | RUNNING | joining
             LOST        | UNCONFIRMED_WRITES | NOT_MADE     | RUNNING | joining
             LOST        | VALUES             | TRANSFERRING | RUNNING | ''
-            DONE        | VALUES             | TRANSFERRING | RUNNING | stored
             DONE        | NONE               | UNANSWERED   | RUNNING | ''
             LOST        | UNCONFIRMED_WRITES | ENDED        | SILENT  | absent
             LOST        | VALUES             | ENDED        | SILENT  | absent
@@ -82,7 +79,7 @@ class SuccessionTest {
         Set<Presence> states =
                 Stream.of(others.split(" ")).map(Presence::valueOf).collect(Collectors.toSet());
         Evidence evidence = new Evidence(
-                new Evidence.Own(facts.remove("restarts"), data, facts.remove("stored"), facts.remove("lostElsewhere")),
+                new Evidence.Own(facts.remove("restarts"), data, facts.remove("lostElsewhere")),
                 new Evidence.Search(
                         offer,
                         millis * 1_000_000,

@@ -4,6 +4,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
@@ -65,13 +66,13 @@ class SilentSuccessorTest {
     }
 
     @Test
-    void writesThatStayBehindAreReportedOrReturnWithTheFile() {
+    void writesThatStayBehindAreReportedAndReturnWithTheFile() {
         pool.isolate(2);
         write(2);
 
         ShutdownReport report = stop(2, ofSeconds(25));
         assertEquals(1, report.unconfirmedWrites());
-        assertEquals(!files, report.lostData());
+        assertTrue(report.lostData());
         pool.heal().restart(2);
         pool.joinAll(MINUTE).run(MINUTE);
         assertEquals(files ? "paid" : null, orders(0).get("k"));
@@ -84,7 +85,7 @@ class SilentSuccessorTest {
 
         ShutdownReport report = stop(2, ofSeconds(25));
         assertEquals(1, report.unconfirmedWrites());
-        assertEquals(!files, report.lostData());
+        assertTrue(report.lostData());
     }
 
     @Test
