@@ -198,26 +198,27 @@ final class TopicCommand extends ValueCommand {
 
     /** Returns whether more is wanted. */
     private boolean show(RpcMap item) {
+        boolean gap = item.has("Missed");
         long missed = item.number("Missed");
         if (json) {
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("publisher", item.text("Publisher"));
             fields.put("session", item.number("Session"));
             fields.put("sequence", item.number("Sequence"));
-            if (missed > 0) {
+            if (gap) {
                 fields.put("missed", missed);
             } else {
                 ValueText.put(fields, "payload", item.bytes("Payload"), base64Flag);
             }
             out.println(GoJson.line(fields));
-        } else if (missed > 0) {
-            err.println("Warning: missed " + missed + " of the messages from '" + ValueText.cell(item.text("Publisher"))
-                    + "'");
+        } else if (gap) {
+            String loss = missed == 0 ? "may have missed the last" : "missed " + missed;
+            err.println("Warning: " + loss + " of the messages from '" + ValueText.cell(item.text("Publisher")) + "'");
         } else if (rawFlag) {
             out.writeBytes(item.bytes("Payload"));
         } else {
             out.println(cell(item.bytes("Payload")));
         }
-        return missed > 0 || --remaining > 0;
+        return gap || --remaining > 0;
     }
 }

@@ -14,9 +14,8 @@ import java.util.concurrent.CompletableFuture;
  * orders.publish("order 17 is paid").join();
  * }</pre>
  *
- * <p>Messages are kept in memory only. A message vanishes without a gap only if its
- * publisher crashes or reports {@link dev.hearsay.api.ShutdownReport#lostData()}. The gaps of a stopped publisher are
- * known for an hour. Thread-safe.
+ * <p>Messages are kept in memory only. If a publisher crashes, the listeners that have heard from it get an empty
+ * {@link Gap}. Thread-safe.
  *
  * @param <T> the type of the payload
  */

@@ -15,7 +15,8 @@ public interface TopicListener<T> {
 
     /** Is called in place of lost messages. The default logs a warning. The member also reports the condition {@code messages_missed}. */
     default void onGap(Gap gap) {
+        String missed = gap.count() == 0 ? "may have missed the last" : "missed " + gap.count();
         LoggerFactory.getLogger(TopicListener.class)
-                .warn("a topic's listener missed {} messages of '{}'", gap.count(), gap.publisher());
+                .warn("a topic's listener {} messages of '{}'", missed, gap.publisher());
     }
 }

@@ -42,6 +42,9 @@ final class BroadcastTree {
     /** Whether the member list has had the publishing process. */
     private boolean listed;
 
+    /** Whether the publisher has recorded where the stream ends. */
+    private boolean endKnown;
+
     private long lastPublished;
     private boolean announcePaused;
     private boolean backupsDue;
@@ -142,6 +145,7 @@ final class BroadcastTree {
 
     /** Skips to the end of the stream. Returns false instead while a member offers more messages. */
     boolean settle(SessionEnd end) {
+        endKnown = true;
         if (log.next() >= end.next()) {
             return true;
         }
@@ -150,6 +154,18 @@ final class BroadcastTree {
         }
         incarnation = end.incarnation();
         skipTo(end.next());
+        return true;
+    }
+
+    /** Tells listeners that the publisher is gone. Returns false instead while a member offers more messages. */
+    boolean breakOff() {
+        if (closed || endKnown) {
+            return true;
+        }
+        if (expectsMore()) {
+            return false;
+        }
+        topic.onBrokenOff(id, Math.max(1, log.next()));
         return true;
     }
 
@@ -170,7 +186,7 @@ final class BroadcastTree {
     }
 
     void append(Batch batch, long published) {
-        listed = listed || isCurrent();
+        noteListing();
         lastPublished = published;
         flowing = true;
         retired = false;
@@ -184,6 +200,15 @@ final class BroadcastTree {
             // it is. A message of this member's former process is history, however young its travel makes it look.
             boolean history = published - subscribedAt() < 0 || topic.isOfPredecessor(id);
             topic.onOvertaken(id, first, log.next() - 1, history ? log.next() : liveFrom);
+        }
+    }
+
+    private void noteListing() {
+        if (!listed && isCurrent()) {
+            listed = true;
+            if (!topic.publishes(this)) {
+                context.publishers().watch(this);
+            }
         }
     }
 
@@ -392,6 +417,7 @@ final class BroadcastTree {
     /** The stream is forgotten. */
     void close() {
         closed = true;
+        context.publishers().forget(this);
         log.clear();
         edges.values().forEach(context.scheduler()::cancel);
         edges.values().forEach(parent::forget);

@@ -325,6 +325,11 @@ final class LocalTopic {
         followers.forEach(follower -> follower.gap(stream, first, last));
     }
 
+    /** The stream may have had further messages. */
+    void onBrokenOff(StreamId stream, long next) {
+        followers.forEach(follower -> follower.inbox.gap(stream, next, next - 1));
+    }
+
     /** These messages came after a later session's. History is a gap only to a listener that has begun the stream. */
     void onOvertaken(StreamId stream, long first, long last, long liveFrom) {
         for (Follower follower : followers) {

@@ -63,13 +63,13 @@ public final class NodeTopics implements HandsOver {
     }
 
     private void reportGap(String topic, Gap gap) {
+        String missed = gap.count() == 0 ? "may have missed the last" : "has missed " + gap.count();
         context.loop()
                 .conditions()
                 .observeQuietly(
                         ConditionKind.MESSAGES_MISSED,
-                        "a listener of topic '" + topic + "' has missed " + gap.count() + " messages of '"
-                                + gap.publisher() + "'",
-                        "let the listener reload its data in onGap. Check whether the listener is too slow, its codec fails, or the member was cut off");
+                        "a listener of topic '" + topic + "' " + missed + " messages of '" + gap.publisher() + "'",
+                        "let the listener reload its data in onGap. Check whether the listener is too slow, its codec fails, the member was cut off, or the publisher has crashed");
     }
 
     /** Returns the receiver of the frames of topics. */

@@ -7,6 +7,7 @@ import dev.hearsay.node.runtime.NodeLoop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,13 +77,21 @@ final class SessionEnds {
 
     /** Takes a record that has just arrived. */
     void onRecord(Bytes value) {
-        loop.schedule(() -> settle(new ArrayList<>(SessionEnd.decode(value.toArray()))), OFFER_NANOS);
+        afterOffers(loop, new ArrayList<>(SessionEnd.decode(value.toArray())), topics::settle);
     }
 
-    private void settle(List<SessionEnd> ends) {
-        ends.removeIf(topics::settle);
-        if (!ends.isEmpty()) {
-            loop.schedule(() -> settle(ends), RETRY_NANOS);
-        }
+    /** Gives the holders time to offer their messages, and then tries to settle each session until that succeeds. */
+    static <T> void afterOffers(NodeLoop loop, List<T> sessions, Predicate<T> settle) {
+        settleAfter(OFFER_NANOS, loop, sessions, settle);
+    }
+
+    private static <T> void settleAfter(long nanos, NodeLoop loop, List<T> sessions, Predicate<T> settle) {
+        Runnable attempt = () -> {
+            sessions.removeIf(settle);
+            if (!sessions.isEmpty()) {
+                settleAfter(RETRY_NANOS, loop, sessions, settle);
+            }
+        };
+        loop.schedule(attempt, nanos);
     }
 }

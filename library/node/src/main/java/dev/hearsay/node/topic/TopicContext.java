@@ -7,6 +7,7 @@ import dev.hearsay.node.runtime.NodeLoop;
 record TopicContext(
         NodeLoop loop,
         Directory directory,
+        Publishers publishers,
         FrameScheduler scheduler,
         PublishLimit publishLimit,
         Counters<TopicCount> counters,

@@ -60,6 +60,7 @@ public final class Topics implements Links.Receiver {
         this.context = new TopicContext(
                 loop,
                 directory,
+                new Publishers(loop, directory.presence()),
                 new FrameScheduler(loop, links, this::onLoss),
                 new PublishLimit(loop, this::resetTimers),
                 counters,
@@ -137,6 +138,7 @@ public final class Topics implements Links.Receiver {
 
     /** A member's machine has refused a connection. */
     void onEnded(String member) {
+        context.publishers().review(member);
         topics.all().forEach(topic -> topic.onProcessEnded(member));
     }
 
@@ -169,6 +171,8 @@ public final class Topics implements Links.Receiver {
         refreshDue = false;
         if (!members.isEmpty()) {
             refreshMembers(members);
+            members.forEach(context.publishers()::review);
+            context.publishers().dialSilent(SWEEP_NANOS);
         }
         subscribers.forEach((name, changed) -> {
             LocalTopic topic = topics.get(name);
@@ -296,6 +300,7 @@ public final class Topics implements Links.Receiver {
     private void sweep() {
         sweeping = false;
         topics.trim();
+        context.publishers().dialSilent(SWEEP_NANOS / 2);
         Set<String> reminded = new LinkedHashSet<>();
         topics.all().forEach(topic -> topic.sweep(reminded));
         // A publish that has timed out no longer has room of its own.

@@ -31,6 +31,7 @@ class EdgeTest {
         return new TopicContext(
                 loop,
                 null,
+                null,
                 new FrameScheduler(loop, null, member -> {}),
                 new PublishLimit(loop, () -> {}),
                 counters,

@@ -112,7 +112,7 @@ final class TopicLedger {
 
         /** Returns whether the codec has thrown on each message of the gap. */
         boolean isUnreadable(Gap gap) {
-            return gap.count()
+            return Math.max(1, gap.count())
                     <= arrived.stream()
                             .filter(id -> !received.contains(id))
                             .map(messages::get)

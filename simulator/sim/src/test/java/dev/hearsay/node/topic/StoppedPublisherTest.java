@@ -93,7 +93,7 @@ class StoppedPublisherTest {
         publish("c");
         clusters.run(PROMISED);
         assertEquals(List.of("c"), successor);
-        assertEquals(List.of("a", "b", "c"), heard);
+        assertEquals(List.of("a", "b", "c", "gap 3-2"), heard);
     }
 
     @SimulatedTest(nodes = 3, seeds = 3)

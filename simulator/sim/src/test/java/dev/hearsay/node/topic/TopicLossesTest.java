@@ -71,7 +71,8 @@ class TopicLossesTest {
         publish("c", Duration.ofMinutes(12));
         List<String> late = subscribe(0, Codec.TEXT);
         pool.heal().run(Duration.ofMinutes(3));
-        assertEquals(List.of("a", "c", "gap 2-2"), heard.stream().sorted().toList());
+        assertEquals(
+                List.of("a", "c", "gap 2-2", "gap 3-2"), heard.stream().sorted().toList());
         assertEquals(List.of(), late);
     }
 
