@@ -79,6 +79,10 @@ final class Application {
 
         boolean needsRelease;
         volatile boolean loaded;
+
+        /** Whether {@code onRelease} has been called, so that later changes of the data reach no next holder. */
+        volatile boolean released;
+
         volatile @Nullable RunningHandler handler;
 
         /** What the last load has thrown. */
@@ -261,11 +265,18 @@ final class Application {
         return held != null && held.state != null && !held.drained.isDone() && held.unanswered > held.late;
     }
 
-    private static CompletableFuture<byte[]> answer(Work held, Supplier<CompletableFuture<byte[]>> handler) {
+    private CompletableFuture<byte[]> answer(Work held, Supplier<CompletableFuture<byte[]>> handler) {
         return held.loaded
-                ? handler.get()
+                ? handler.get().thenApply(reply -> unlessTooLate(held, reply))
                 : CompletableFuture.completedFuture(KeyCall.Outcome.FAILED.reply(
                         "onAcquire has thrown " + held.failure + ", so no handler has run"));
+    }
+
+    /** A release waits only so long for a handler's future. Overlapping handlers, such as long polls, expect that. */
+    private byte[] unlessTooLate(Work held, byte[] reply) {
+        return held.released && settings.takesTurns() && !settings.withoutData()
+                ? KeyCall.Outcome.FAILED.reply("the handler has ended after onRelease, so its changes may be lost")
+                : reply;
     }
 
     /** Returns the reply that makes the sender ask the owner again. */
@@ -345,6 +356,7 @@ final class Application {
             try {
                 mergeRivals(partition, held);
                 if (held.loaded) {
+                    held.released = true;
                     returned.complete(requireNonNull(
                             settings.onRelease().apply(partition),
                             "onRelease returned null: return an empty array for no state"));

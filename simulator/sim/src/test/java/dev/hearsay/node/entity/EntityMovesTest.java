@@ -6,6 +6,7 @@ import static dev.hearsay.node.entity.AuctionHouse.RAISE;
 import static dev.hearsay.node.entity.AuctionHouse.READ;
 import static dev.hearsay.node.entity.AuctionHouse.keys;
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -132,7 +133,7 @@ class EntityMovesTest {
         });
         clusters.run(ofMillis(100));
         house.start(1, settings -> settings);
-        clusters.run(ofSeconds(300));
+        clusters.run(ofMinutes(5));
         keys(8).forEach(key -> assertThrows(CompletionException.class, () -> house.read(1, key)));
 
         keys(8).forEach(key -> house.prices.put(key, 3L));

@@ -107,6 +107,18 @@ class KeyTurnsTest {
         assertEquals(List.of(), ran);
     }
 
+    @Test
+    void aHandlerThatEndsAfterItsDataHasMovedFails() {
+        Partitions first = start(holder(0).onConflictKeepOlder().onRelease(partition -> new byte[1]));
+        CompletableFuture<String> late = sender.request("a", HANG.withTimeout(ofMinutes(5)), "");
+        start(holder(1).onConflictKeepOlder().onRelease(partition -> new byte[1]));
+        first.close();
+        clusters.await(first.closed(), ofSeconds(30));
+        hung.complete("saved");
+        clusters.run(ofSeconds(1));
+        assertTrue(late.isCompletedExceptionally());
+    }
+
     private int addTenTimes() {
         clusters.await(
                 CompletableFuture.allOf(IntStream.range(0, 10)
