@@ -43,6 +43,7 @@ import dev.hearsay.core.state.table.StateTable;
 import dev.hearsay.core.state.time.Lapses;
 import dev.hearsay.core.state.time.PoolTime;
 import dev.hearsay.core.state.time.TombstoneCollector;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
@@ -50,6 +51,7 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -142,6 +144,17 @@ public final class SharedState {
     /** Notes that the process has just stood still for so long. */
     public void onPause(long nanos, long now) {
         time.onPause(nanos, now);
+        shares.onSilence();
+    }
+
+    /**
+     * Keeps the deletions that an absent member may have missed, even in a full state.
+     *
+     * @param wallMillis when the first such member fell silent; 0 if this node cannot tell yet, and {@link Long#MAX_VALUE} if there is none
+     * @param stillSilent false if all such members have returned, and are catching up
+     */
+    public void keepDeletionsSince(long wallMillis, boolean stillSilent) {
+        tombstones.keepSince(wallMillis, stillSilent);
     }
 
     /** Starts the exchanges, and overrides any restored facts of this member's earlier processes. */
@@ -321,8 +334,38 @@ public final class SharedState {
 
     private void receiveAll(List<Entry> entries, int hops, long now, Outbox out) {
         boolean allIntact = Entry.allIntact(entries);
-        for (Entry entry : entries) {
-            receive(entry, allIntact || entry.intact(), hops, now, out);
+        mergeMessage(
+                entries, each -> each, each -> receive(each, allIntact || each.intact(), hops, now, out), now, out);
+    }
+
+    /**
+     * Has each entry of one message merged, but the tombstones of a register last, and not at all if this node has refused
+     * one of its values. A full member then keeps the old value, where the tombstone alone would empty the register.
+     */
+    public <T> void mergeMessage(List<T> message, Function<T, Entry> entryOf, Consumer<T> merge, long now, Outbox out) {
+        List<T> last = new ArrayList<>(0);
+        Set<String> refused = new TreeSet<>();
+        for (T each : message) {
+            Entry entry = entryOf.apply(each);
+            boolean ofRegister = entry.id().kind() == StateKind.REGISTER;
+            int refusals = merging.refusals();
+            if (ofRegister && entry.deleted()) {
+                last.add(each);
+            } else {
+                merge.accept(each);
+            }
+            if (ofRegister && merging.refusals() != refusals) {
+                refused.add(entry.id().collection());
+            }
+        }
+        for (T each : last) {
+            Entry tombstone = entryOf.apply(each);
+            if (refused.contains(tombstone.id().collection())) {
+                requested.remove(tombstone.hash());
+                exchange.arrived(tombstone.hash(), now, out);
+            } else {
+                merge.accept(each);
+            }
         }
     }
 
@@ -543,10 +586,11 @@ public final class SharedState {
 
     private void onNews(Address from, StateFrame.News news, long now, Outbox out) {
         table.prefetch(news.entries());
-        for (StateFrame.Pushed pushed : news.entries()) {
+        Consumer<StateFrame.Pushed> merge = pushed -> {
             requested.onPacket(pushed.entry().hash(), from, now);
             receive(pushed.entry(), pushed.hops(), now, out);
-        }
+        };
+        mergeMessage(news.entries(), StateFrame.Pushed::entry, merge, now, out);
         spreading.onAnnounced(from, Hashes.of(news.announced()), false, now, out);
         List<Long> large = news.large().isEmpty()
                 ? news.large()

@@ -14,6 +14,7 @@ import dev.hearsay.api.internal.LocalState;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Outbox;
+import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.HybridClock;
@@ -95,6 +96,8 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     private @Nullable Confirmations confirmations;
     private @Nullable ConfirmQueue confirmQueue;
     private @Nullable Tickets tickets;
+    private @Nullable AbsentReplicas absent;
+    private boolean arriving = true;
 
     private boolean changed;
 
@@ -174,6 +177,35 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     @Override
     public void onEvents(List<Event> events) {
         liveFacts.onEvents();
+        for (Event event : events) {
+            if (event instanceof Event.MemberEvent about
+                    && (about.member().claimed() == MemberState.SUSPECT
+                            || about.member().claimed() == MemberState.DEAD)) {
+                core.shares().onSilence();
+                absent().watch();
+            }
+        }
+    }
+
+    private AbsentReplicas absent() {
+        if (absent == null) {
+            absent = new AbsentReplicas(context, core);
+        }
+        return absent;
+    }
+
+    /** A newcomer keeps all deletions until it has been told who is absent. */
+    private void followArrival() {
+        if (arriving == context.lifecycle().phase().arriving()) {
+            return;
+        }
+        arriving = !arriving;
+        if (arriving || core.hasPartners() || absent != null) {
+            core.keepDeletionsSince(0, false);
+            absent().watch();
+        } else {
+            core.keepDeletionsSince(Long.MAX_VALUE, false);
+        }
     }
 
     /** Restores the stored entries, before the node starts. */
@@ -186,6 +218,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
         if (store == null || store.writtenBy().isEmpty()) {
             origin.onEmptyStart(context.loop().wallMillis());
         }
+        state.keepDeletionsSince(0, false);
         stored.restore(state, now, out);
         begun = true;
     }
@@ -338,6 +371,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
         if (begun) {
             pace.release(core.backlog());
             replication.onTurnEnd(core);
+            followArrival();
         }
     }
 

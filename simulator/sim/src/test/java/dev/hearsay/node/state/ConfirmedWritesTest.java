@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Writes that wait for other members, in virtual time. */
@@ -398,6 +399,23 @@ class ConfirmedWritesTest {
         await(at(0).confirmedBy(0).register("r", Codec.TEXT).set("new"));
         pool.run(ofSeconds(30));
 
+        assertEquals(List.of("new"), at(1).register("r", Codec.TEXT).values());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 600", "1, 600", "0, 60000", "1, 60000"})
+    void memberWithoutRoomForARegistersNewValueKeepsTheOldOne(int copies, int length) {
+        start(members(2)
+                .stateOf(node -> StateConfig.DEFAULTS.with(config -> config.maxBytes = node == 0 ? 1 << 20 : 5000)));
+        await(at(1).confirmedByAll().register("r", Codec.TEXT).set("old"));
+        await(map(at(1).confirmedBy(0)).putAll(keys(22)));
+
+        var unused = at(0).confirmedBy(copies).register("r", Codec.TEXT).set("n".repeat(length));
+        pool.run(ofSeconds(30));
+        assertEquals(List.of("old"), at(1).register("r", Codec.TEXT).values());
+
+        await(at(0).register("r", Codec.TEXT).set("new"));
+        pool.run(ofSeconds(30));
         assertEquals(List.of("new"), at(1).register("r", Codec.TEXT).values());
     }
 

@@ -88,15 +88,51 @@ class CounterExpiryTest {
         assertEquals(List.of(120L), valuesDuring(ofSeconds(5)));
     }
 
+    /** The late addition is gone only if its side has had it expired for minutes. */
     @ParameterizedTest
-    @CsvSource({"2, 105", "4, 7"})
-    void aProcessThatAddsInASplitLosesItsCountsOnlyIfTheyHaveExpiredOnItsSide(int additions, long total) {
+    @CsvSource({"2, 0, 105", "4, 0, 107", "15, 0, 118", "1, 4, 108", "1, 14, 115"})
+    void aProcessThatAddsInASplitKeepsTheCountsThatTheOtherSideRenews(int before, int after, long total) {
         hits(0).add(100, MINUTE).join();
         clusters.run(ofSeconds(1)).isolate(0);
-        addEveryTwentySeconds(additions);
+        addEveryTwentySeconds(before);
         var unused = hits(0).add(3, MINUTE);
+        addEveryTwentySeconds(after);
         clusters.run(ofSeconds(1)).heal().run(ofSeconds(20));
         assertEquals(List.of(total), valuesDuring(ofSeconds(5)));
+    }
+
+    @Test
+    void aRenewalUndoesNoClearOfASideWhoseLaterCountsHaveExpired() {
+        hits(0).add(100, MINUTE).join();
+        clusters.run(ofSeconds(1)).isolate(0);
+        addEveryTwentySeconds(1);
+        var unused = hits(0).clear();
+        clusters.run(ofSeconds(1));
+        var unusedAddition = hits(0).add(3, MINUTE);
+        addEveryTwentySeconds(14);
+        clusters.heal().run(ofSeconds(20));
+        assertEquals(List.of(15L), valuesDuring(ofSeconds(5)));
+    }
+
+    @Test
+    void aProcessThatAddsRightAfterAPauseKeepsItsCounts() {
+        hits(0).add(100, MINUTE).join();
+        clusters.run(ofSeconds(1)).pause(0);
+        addEveryTwentySeconds(4);
+        clusters.isolate(0).resume(0);
+        var unused = hits(0).add(3, MINUTE);
+        clusters.run(ofSeconds(1)).heal().run(ofSeconds(20));
+        assertEquals(List.of(107L), valuesDuring(ofSeconds(5)));
+    }
+
+    @Test
+    void anAdditionAtTheStartOfASplitEndsNoCount() {
+        hits(0).add(100, MINUTE).join();
+        clusters.run(ofSeconds(1)).isolate(0);
+        var unused = hits(0).add(3, MINUTE);
+        addEveryTwentySeconds(4);
+        clusters.heal().run(ofSeconds(20));
+        assertEquals(List.of(107L), valuesDuring(ofSeconds(5)));
     }
 
     private void addEveryTwentySeconds(int times) {

@@ -146,6 +146,35 @@ class ShortLivedKeysTest {
         running.forEach(node -> assertNull(map(node).get("k")));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void valueThatExpiresDuringASplitHidesTheOtherSidesEarlierOne(boolean needsRoom) {
+        start(100);
+        takeRoom(needsRoom);
+        pool.isolate(0);
+        await(map(1).put("k", "for good"));
+        pool.run(ofSeconds(1));
+        await(map(0).put("k", "for a while", ofSeconds(1)));
+
+        pool.run(ofMinutes(20)).heal().run(ofMinutes(2));
+
+        running.forEach(node -> assertNull(map(node).get("k")));
+    }
+
+    @Test
+    void silentMemberCostsShortLivedKeysAtMostATenthOfTheState() {
+        start(1000);
+        pool.powerOff(2);
+        for (int i = 0; i < 500; i++) {
+            await(map(0).put("token" + i, "v", ofSeconds(1)));
+        }
+
+        pool.run(ofMinutes(10));
+
+        assertEquals(figure(0, "entries"), figure(1, "entries"));
+        assertEquals(101, figure(0, "entries"));
+    }
+
     @Test
     void shorterLivedValueHidesItsPredecessorUntilThatExpires() {
         start(100);

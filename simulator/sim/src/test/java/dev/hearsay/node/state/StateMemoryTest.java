@@ -12,6 +12,7 @@ import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -157,7 +158,7 @@ class StateMemoryTest {
         pool.run(ofMinutes(50));
         String refusal =
                 assertThrows(CompletionException.class, () -> fill(0, "new", 1)).getMessage();
-        assertTrue(refusal.endsWith("in about 11 minutes"), refusal);
+        assertTrue(refusal.contains(stored ? "in about 11 minutes" : "force-leave"), refusal);
         assertEquals(100, figure(1, "entries"));
 
         switch (absence) {
@@ -231,6 +232,54 @@ class StateMemoryTest {
         pool.run(ofMinutes(10)).heal().run(ofMinutes(3));
 
         assertEquals(Map.of(), map(2).all());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"split", "pause", "split and deploy"})
+    void fullStateRefusesWritesRatherThanForgetWhatASilentMemberHasMissed(String absence) {
+        pool = SimulatedClusters.of(3).state(limit(100)).seed(1).seeds(0, 1).start();
+        pool.run(ofSeconds(20));
+        fill(0, "old", 100);
+        (absence.equals("pause") ? pool.pause(2) : pool.isolate(2)).run(ofSeconds(1));
+        await(map(0).clear());
+        pool.run(Duration.ofHours(2));
+        if (absence.endsWith("deploy")) {
+            replace(0);
+            replace(1);
+        }
+        pool.run(ofMinutes(5));
+        assertThrows(CompletionException.class, () -> fill(0, "new", 1));
+
+        (absence.equals("pause") ? pool.resume(2) : pool.heal()).run(ofMinutes(15));
+
+        List.of(0, 1, 2).forEach(node -> assertEquals(Map.of(), map(node).all()));
+        fill(0, "new", 100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"crash", "force-leave"})
+    void fullStateKeepsNoDeletionsForAMemberThatHasEnded(String evidence) {
+        start(SimulatedClusters.of(3).state(limit(100)));
+        fill(0, "old", 100);
+        (evidence.equals("crash") ? pool.crash(2) : pool.powerOff(2)).run(ofSeconds(1));
+        await(map(0).clear());
+        pool.run(TOMBSTONES_GONE);
+        if (evidence.equals("force-leave")) {
+            await(pool.cluster(0).forceLeave("n2", false));
+            pool.run(ofMinutes(1));
+        }
+
+        fill(0, "new", 100);
+    }
+
+    @Test
+    void fullStateForgetsDeletionsThatASilentMemberHasSeen() {
+        start(SimulatedClusters.of(3).state(limit(100)));
+        fill(0, "old", 100);
+        await(map(0).clear());
+        pool.run(ofMinutes(5)).isolate(2).run(TOMBSTONES_GONE);
+
+        fill(0, "new", 100);
     }
 
     @Test

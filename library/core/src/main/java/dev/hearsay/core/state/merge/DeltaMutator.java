@@ -148,9 +148,10 @@ public final class DeltaMutator {
     private List<Entry> prolonging(Write.CounterAdd add) {
         checkValue(Bytes.EMPTY, add.ttlMillis(), context.config());
         List<Entry> others = new ArrayList<>();
+        long owner = shares.ownerIn(add.counter(), wallMillis);
         long end = 0;
         for (Entry known : Views.collection(context.table().entries(), StateKind.COUNTER, add.counter())) {
-            if (known.holds(wallMillis) && known.expires() != 0 && known.id().owner() != shares.owner()) {
+            if (known.holds(wallMillis) && known.expires() != 0 && known.id().owner() != owner) {
                 others.add(known);
                 end = Math.max(end, known.expires());
             }
@@ -172,7 +173,7 @@ public final class DeltaMutator {
     }
 
     private List<Entry> counted(Write.CounterAdd add) {
-        EntryId own = id(StateKind.COUNTER, add.counter(), Bytes.EMPTY, shares.owner());
+        EntryId own = id(StateKind.COUNTER, add.counter(), Bytes.EMPTY, shares.ownerIn(add.counter(), wallMillis));
         Entry inherited = findLive(own) == null ? shares.findInherited(own) : null;
         if (inherited == null) {
             return List.of(plus(own, add.amount(), add.ttlMillis()));

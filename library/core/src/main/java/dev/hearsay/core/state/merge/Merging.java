@@ -239,8 +239,8 @@ public final class Merging {
     }
 
     /**
-     * Returns whether the entry is a new value of a known register, and fits into half of the reserve. The tombstone of the
-     * old value always fits, so a refusal would leave the register empty.
+     * Returns whether the entry is a new value of a known register, and fits into half of the reserve. The old value
+     * makes room only afterwards.
      */
     private boolean fitsAsReplacement(Entry entry, @Nullable Entry known) {
         return entry.id().kind() == StateKind.REGISTER
@@ -248,8 +248,8 @@ public final class Merging {
                 && !exceeds(
                         entry,
                         known,
-                        config.maxEntries() / RESERVE_DIVISOR / 2,
-                        config.maxBytes() / RESERVE_DIVISOR / 2)
+                        table.facts() + config.maxEntries() / RESERVE_DIVISOR / 2,
+                        table.factBytes() + config.maxBytes() / RESERVE_DIVISOR / 2)
                 && !Views.collection(
                                 table.entries(), StateKind.REGISTER, entry.id().collection())
                         .isEmpty();

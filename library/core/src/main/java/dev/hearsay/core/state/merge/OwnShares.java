@@ -26,6 +26,9 @@ public final class OwnShares {
     /** A ticket names at most so many shares, which is 8 MiB. Further shares are not continued. */
     public static final int MAX_TICKET_SHARES = 1 << 20;
 
+    /** The distance between the owners of two epochs. {@link #release} uses the numbers in between. */
+    private static final int EPOCH_STEP = 1 << 8;
+
     /** An inherited share: the hash of this process's last version, and what earlier processes had counted. */
     private record Continued(long hash, long inheritedCount) {}
 
@@ -35,6 +38,9 @@ public final class OwnShares {
     private final Map<EntryId, Continued> continued = new LinkedHashMap<>();
 
     private long owner;
+
+    /** Rises whenever another member may lose touch with this one. */
+    private long epoch;
 
     /** Sorted. */
     private long[] ticket = {};
@@ -47,6 +53,33 @@ public final class OwnShares {
     /** Returns the owner in the ids of the shares that this process creates. */
     long owner() {
         return owner;
+    }
+
+    /** Notes that this process has been paused, or that another member has fallen silent. */
+    public void onSilence() {
+        epoch++;
+    }
+
+    /**
+     * Returns the owner of the counter's share to which this process adds. A share that has expired here may have been renewed
+     * beyond a split, and a new version would replace those counts. So after a silence, a new share gets a new id.
+     */
+    long ownerIn(String counter, long wallMillis) {
+        if (epoch == 0) {
+            return owner;
+        }
+        long latest = -1;
+        for (Entry share : Views.collection(table.entries(), StateKind.COUNTER, counter)) {
+            if (isOwn(share) && share.holds(wallMillis)) {
+                latest = Math.max(latest, share.id().owner() - owner);
+            }
+        }
+        return owner + (latest < 0 ? epoch * EPOCH_STEP : latest);
+    }
+
+    private boolean isOwn(Entry share) {
+        long distance = share.id().owner() - owner;
+        return distance >= 0 && distance <= epoch * EPOCH_STEP && distance % EPOCH_STEP == 0;
     }
 
     /** Returns the inherited share under the key of that id; null if this process may continue none. */
@@ -75,7 +108,7 @@ public final class OwnShares {
     /** Notes an accepted addition to a counter or set, before the table has it. */
     public void onAdded(Entry version) {
         // An addition that expires may also prolong other processes' shares, which stay theirs.
-        if (version.id().owner() != owner && version.expires() == 0) {
+        if (!isOwn(version) && version.expires() == 0) {
             Entry before = Objects.requireNonNull(table.find(version.id()));
             long inherited = PnCount.of(before.value()).value() - ownCount(before);
             continued.put(before.id(), new Continued(version.hash(), inherited));
@@ -100,7 +133,7 @@ public final class OwnShares {
                 .subMap(EntryId.first(StateKind.SET, ""), true, EntryId.first(StateKind.COUNTER + 1, ""), false)
                 .values()
                 .stream()
-                .filter(share -> share.id().owner() == owner || isInherited(share))
+                .filter(share -> isOwn(share) || isInherited(share))
                 .filter(OwnShares::canBePassedOn)
                 .limit(MAX_TICKET_SHARES)
                 .mapToLong(Entry::hash)

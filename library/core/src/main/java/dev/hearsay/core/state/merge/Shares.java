@@ -20,14 +20,22 @@ public final class Shares {
             return null;
         }
         if (won == null) {
-            return isStaleImport(winner, lost) ? lost.in(winner.successor(loser.expires())) : null;
+            boolean wins = isStaleImport(winner, lost) || (winner.deleted() && outlasts(loser, winner));
+            return wins ? lost.in(winner.successor(loser.expires())) : null;
         }
-        Share both = won.series() == lost.series() ? won.join(lost) : won;
-        if (both.equals(won) || (winner.deleted() && both.count().equals(PnCount.NOTHING))) {
+        boolean oneSeries = won.series() == lost.series();
+        Share both = oneSeries ? won.join(lost) : won;
+        boolean renewed = oneSeries && !winner.deleted() && outlasts(loser, winner);
+        if ((both.equals(won) && !renewed) || (winner.deleted() && both.count().equals(PnCount.NOTHING))) {
             return null;
         }
-        Entry latest = winner.deleted() || lost.total().isAheadOf(won.total()) ? loser : winner;
-        return both.in(winner.successor(latest.expires()));
+        Entry latest = winner.deleted() || renewed || lost.total().isAheadOf(won.total()) ? loser : winner;
+        return both.in(winner.successor(outlasts(winner, latest) ? winner.expires() : latest.expires()));
+    }
+
+    /** Returns whether a version has been {@linkplain #prolonged prolonged} beyond the other's end. Its floor shows that. */
+    private static boolean outlasts(Entry renewal, Entry other) {
+        return renewal.expires() != 0 && renewal.floor() != 0 && renewal.endStamp() > other.endStamp();
     }
 
     /**

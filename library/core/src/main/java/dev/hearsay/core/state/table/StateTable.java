@@ -5,6 +5,7 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.core.SlotIndex;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.HybridClock;
 import dev.hearsay.core.state.Sketch;
 import dev.hearsay.core.state.StateFrame;
 import dev.hearsay.core.state.StateKind;
@@ -204,7 +205,8 @@ public final class StateTable {
         if (entry.endStamp() != Long.MAX_VALUE) {
             (entry.deleted() ? tombstones : expiring).add(slot, entry.endStamp());
             if (entry.lapseStamp() != Long.MAX_VALUE) {
-                lapsing.add(slot, entry.lapseStamp());
+                // Within a millisecond the hash decides, so that all members go through them in one order.
+                lapsing.add(slot, entry.lapseStamp() | (entry.hash() & (HybridClock.at(1) - 1)));
             }
         }
         return new Event.StateChanged(before, entry, slot);

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * back: nothing is ever deleted for being old and unknown.
  *
  * <p>A crowded state cannot keep tombstones that long. It drops the oldest after the grace period, and sooner in a
- * {@link Shortage}. A member that has the only copy of the state needs no grace period.
+ * {@link Shortage}. A member that has the only copy of the state needs no grace period. But the tombstones that an
+ * absent member may lack stay for the promised time, even if writes are then refused.
  *
  * <p>An expired entry hides the versions that it replaced, so it is buried: it becomes a tombstone, which frees its value.
  * An entry that has {@linkplain Lapses lapsed} hides nothing, and is dropped. Neither can be undone, so both wait for
@@ -85,6 +86,12 @@ public final class TombstoneCollector {
 
     private int future;
 
+    /** From this stamp on, an absent member may lack entries; {@link Long#MAX_VALUE} if nobody is absent. */
+    private long missedFrom = Long.MAX_VALUE;
+
+    /** False once those members are back. A {@link Shortage} then has its own evidence that they have caught up. */
+    private boolean stillSilent;
+
     /** Whether this node has a store, of which an earlier copy can return. */
     private boolean stored;
 
@@ -108,6 +115,12 @@ public final class TombstoneCollector {
     /** Notes that this node has a store. */
     public void onRestored() {
         stored = true;
+    }
+
+    /** See {@link dev.hearsay.core.state.SharedState#keepDeletionsSince}. */
+    public void keepSince(long wallMillis, boolean stillSilent) {
+        this.stillSilent = stillSilent;
+        missedFrom = wallMillis == Long.MAX_VALUE ? wallMillis : before(wallMillis, marginMillis);
     }
 
     /** Returns what others are told of this node's horizon and clock. */
@@ -176,7 +189,9 @@ public final class TombstoneCollector {
             return;
         }
         long horizon = merging.horizon();
-        long upTo = shortage.onValueWithoutRoom(now) ? before(clock.wallMillis(now), marginMillis) : droppableUpTo(now);
+        long upTo = shortage.onValueWithoutRoom(now) && !stillSilent
+                ? before(clock.wallMillis(now), marginMillis)
+                : droppableUpTo(now);
         for (int i = 0; i < BATCH && table.firstEndStamp() <= upTo && lacksRoomFor(value); i++) {
             merging.dropUpTo(table.firstEndStamp(), out);
             shortageHorizon = merging.horizon();
@@ -229,6 +244,10 @@ public final class TombstoneCollector {
 
     /** Returns a sentence for the writer to a full state. */
     public String whenRoomReturns(long now) {
+        if (missedFrom != 0 && table.firstEndStamp() > missedFrom && table.size() > table.live()) {
+            return "Deleted entries keep their place while a member is silent, and for ten minutes after its return,"
+                    + " because it would bring them back. If its process has stopped, run 'hearsay force-leave NAME'";
+        }
         String rule = "A deleted entry frees its place after " + minutes(leastAgeMillis());
         if (!hasOnlyCopy() && table.size() > table.live()) {
             rule += ". A lower graceNanos (state_grace) shortens that, but a member that is away for longer can then"
@@ -281,7 +300,8 @@ public final class TombstoneCollector {
 
     /** Returns the stamp beyond which only a {@link Shortage} drops tombstones. */
     private long droppableUpTo(long now) {
-        return before(clock.wallMillis(now), leastAgeMillis());
+        long wallMillis = clock.wallMillis(now);
+        return Math.min(before(wallMillis, leastAgeMillis()), Math.max(missedFrom, before(wallMillis, promisedMillis)));
     }
 
     private long leastAgeMillis() {
@@ -316,9 +336,22 @@ public final class TombstoneCollector {
             if (left-- == 0) {
                 return false;
             }
-            merging.dropLapsed(first, out);
+            if (mayHideUnseen(first)) {
+                merging.put(first.deleted() ? first.pinned() : first.pinned().expiryTombstone(), out);
+            } else {
+                merging.dropLapsed(first, out);
+            }
         }
         return true;
+    }
+
+    /** An absent member may have written an earlier version. A tombstone hides that, as long as there is room. */
+    private boolean mayHideUnseen(Entry lapsed) {
+        return missedFrom != 0
+                && lapsed.time() > missedFrom
+                && StateKind.isData(lapsed.id().kind())
+                && !hasManyTombstones()
+                && !crowded();
     }
 
     /** Replaces up to {@code most} expired entries with tombstones, and returns whether that was all. */
@@ -359,10 +392,13 @@ public final class TombstoneCollector {
         if (crowded()) {
             return droppableUpTo(now);
         }
-        boolean many = table.size() - table.live() > config.maxEntries() / LIMIT_DIVISOR
-                || table.tombstoneBytes() > config.maxBytes() / LIMIT_DIVISOR;
-        long keptMillis = many ? promisedMillis : maxAgeMillis;
+        long keptMillis = hasManyTombstones() ? promisedMillis : maxAgeMillis;
         return trust.confirmsAge(keptMillis, now) ? before(clock.wallMillis(now), keptMillis) : 0;
+    }
+
+    private boolean hasManyTombstones() {
+        return table.size() - table.live() > config.maxEntries() / LIMIT_DIVISOR
+                || table.tombstoneBytes() > config.maxBytes() / LIMIT_DIVISOR;
     }
 
     private boolean crowded() {

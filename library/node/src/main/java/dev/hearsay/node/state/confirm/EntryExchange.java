@@ -149,13 +149,14 @@ final class EntryExchange {
         int[] missing = {entries.size()};
         if (!entries.isEmpty()) {
             context.loop().turn((node, now, out) -> {
-                for (Entry entry : entries) {
+                Consumer<Entry> merge = entry -> {
                     // A read loses nothing if a version that has ended stays out of a full state.
                     if (node.state().mergeCopy(entry, onward, now, out)
                             || (isRead && !entry.holds(state.poolMillis()))) {
                         missing[0]--;
                     }
-                }
+                };
+                node.state().mergeMessage(entries, entry -> entry, merge, now, out);
             });
         }
         return missing[0] == 0;

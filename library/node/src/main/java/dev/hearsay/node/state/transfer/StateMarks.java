@@ -113,8 +113,10 @@ final class StateMarks {
     boolean merge(List<Entry> entries, boolean announce) {
         boolean[] complete = {true};
         if (!entries.isEmpty()) {
-            loop.turn((node, now, out) ->
-                    entries.forEach(entry -> complete[0] &= node.state().merge(entry, announce, now, out)));
+            loop.turn((node, now, out) -> {
+                Consumer<Entry> merge = entry -> complete[0] &= node.state().merge(entry, announce, now, out);
+                node.state().mergeMessage(entries, entry -> entry, merge, now, out);
+            });
         }
         return complete[0];
     }
