@@ -299,8 +299,7 @@ public interface State {
          * with a time to live expire together, when no member has renewed the counter. If several processes have added,
          * that can be up to a sixteenth later.
          *
-         * <p>A member renews only the counts that it has received. So if a process adds while it is cut off, and the counter
-         * expires on its side, all of that process's counts until then are lost, even if the other side has renewed them.
+         * <p>A member renews only the counts that it has received, so in a split each side's own additions expire by themselves.
          */
         CompletableFuture<Long> add(long amount, Duration timeToLive);
 

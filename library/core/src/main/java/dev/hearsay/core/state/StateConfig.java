@@ -33,7 +33,7 @@ import java.time.Duration;
  *     Beyond an eighth of it, writes complete later.
  *     Default 4 MiB
  * @param graceNanos how long a tombstone is kept beyond {@link dev.hearsay.core.Config#reapFailedAfterNanos()}, and how
- *     long a nearly full state keeps one; default 1 h
+ *     long a nearly full state keeps one that no silent member lacks; default 1 h
  * @param skewNanos how far this machine's clock may differ from most members' before the member warns and uses the
  *     pool's time instead. Default 1 min; less than a second counts as one. An expired entry gives up its value after
  *     twice this time
