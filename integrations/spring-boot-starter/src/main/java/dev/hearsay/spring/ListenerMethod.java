@@ -192,7 +192,7 @@ final class ListenerMethod implements Cluster.Listener, StateListener {
                 gapMethods.stream().filter(each -> each.selectsAny(sources)).toList();
         if (takers.isEmpty()) {
             log.warn(
-                    "{} has missed up to {} events of {} from '{}'. To reload then, add a @HearsayListener that takes a Gap",
+                    "{} has a gap of {} known events of {} from '{}'. To reload then, add a @HearsayListener that takes a Gap",
                     declared,
                     gap.count(),
                     sources.isEmpty() ? "any name" : sources,

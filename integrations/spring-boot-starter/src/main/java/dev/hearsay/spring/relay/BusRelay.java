@@ -68,7 +68,7 @@ class BusRelay implements BusBridge {
     /** A lost event may have been a refresh, which is safe to repeat. Its foreign origin keeps this one off the bus. */
     @HearsayListener(TOPIC)
     void onGap(Gap gap) {
-        log.warn("Missed {} bus events of '{}'. Refreshing the configuration", gap.count(), gap.publisher());
+        log.warn("Missed {} or more bus events of '{}'. Refreshing the configuration", gap.count(), gap.publisher());
         context.publishEvent(new RefreshRemoteApplicationEvent(this, "hearsay-gap", () -> "**"));
     }
 }

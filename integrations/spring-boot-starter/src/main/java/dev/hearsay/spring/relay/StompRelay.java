@@ -104,7 +104,7 @@ final class StompRelay
     public void onGap(Gap gap) {
         if (!gap.publisher().equals(self)) {
             log.warn(
-                    "Missed {} STOMP messages of '{}'. Closing all sockets, so that clients reload",
+                    "Missed {} or more STOMP messages of '{}'. Closing all sockets, so that clients reload",
                     gap.count(),
                     gap.publisher());
             sockets.closeAll();
