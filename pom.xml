@@ -928,6 +928,7 @@
       <modules>
         <module>bench/peers</module>
         <module>bench/eureka</module>
+        <module>bench/spring-cache</module>
         <module>bench/grpc</module>
       </modules>
     </profile>
