@@ -85,7 +85,7 @@ public final class ClusterCaches implements AutoCloseable {
                 builder.random.nextLong(),
                 groupsOf(builder.cluster).containsKey(builder.group));
         freshness = new Freshness(group, local, publisher::isRetired);
-        confirmer = new Confirmer(group, publisher, freshness);
+        confirmer = new Confirmer(group, publisher, freshness, local);
         degradation = new Degradation(group);
         unknownCommits = new UnknownCommits(group);
     }

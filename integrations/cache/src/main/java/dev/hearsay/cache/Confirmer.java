@@ -28,30 +28,41 @@ import java.util.concurrent.Executor;
  * state has it. Thread-safe.
  */
 final class Confirmer {
+    /** So many keys are evicted on the member's thread, which spares each confirmation two changes of thread. */
+    private static final int MAX_QUICK_KEYS = 16;
+
     private final Group group;
     private final Publisher publisher;
     private final Freshness freshness;
+    private final LocalCaches caches;
     private final RequestType<byte[], byte[]> type;
 
     /** For each live instance, the number of the last invalidation that it has confirmed. */
     private final Map<String, Long> confirmed = new ConcurrentHashMap<>();
 
-    Confirmer(Group group, Publisher publisher, Freshness freshness) {
+    Confirmer(Group group, Publisher publisher, Freshness freshness, LocalCaches caches) {
         this.group = group;
         this.publisher = publisher;
         this.freshness = freshness;
+        this.caches = caches;
         this.type = RequestType.of("hearsay.cache-confirm/" + group.name());
     }
 
     /** Answers other instances until the subscription is closed. Clearing a large cache takes too long for the member's thread. */
     Cluster.Subscription serve(Executor executor) {
-        ProtocolHandler<byte[], byte[]> handler = request -> CompletableFuture.supplyAsync(
-                () -> {
-                    Delivery delivery = Delivery.decode(request.payload());
-                    freshness.apply(request.from(), delivery.batch(), delivery.confirmed());
-                    return new byte[0];
-                },
-                executor);
+        ProtocolHandler<byte[], byte[]> handler = request -> {
+            Delivery delivery = Delivery.decode(request.payload());
+            if (delivery.isQuick()) {
+                delivery.batch().invalidations().forEach(caches::apply);
+                return CompletableFuture.completedFuture(new byte[0]);
+            }
+            return CompletableFuture.supplyAsync(
+                    () -> {
+                        freshness.apply(request.from(), delivery.batch(), delivery.confirmed());
+                        return new byte[0];
+                    },
+                    executor);
+        };
         return group.cluster().onRequestAsync(type, handler);
     }
 
@@ -104,6 +115,14 @@ final class Confirmer {
      * @param confirmed the number up to which the receiver has confirmed. The batch starts later if keys have expired
      */
     record Delivery(long confirmed, Batch batch) {
+        /** Returns whether it has only a few keys, and follows a confirmed batch without a gap. */
+        boolean isQuick() {
+            return confirmed > 0
+                    && confirmed == batch.start().sequence()
+                    && batch.invalidations().size() <= MAX_QUICK_KEYS
+                    && batch.invalidations().stream().noneMatch(each -> each.key() == Invalidation.ALL_KEYS);
+        }
+
         byte[] encode() {
             return new BinaryWriter().i64(confirmed).raw(batch.encode()).toArray();
         }

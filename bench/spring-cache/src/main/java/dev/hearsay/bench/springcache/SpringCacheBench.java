@@ -14,21 +14,26 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.IntConsumer;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.data.redis.cache.RedisCacheManager;
+import org.springframework.data.redis.cache.RedisCacheWriter;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** One Spring application on Hearsay's cache and on Redis, with default settings. The compared cases take turns. */
+/** One Spring application on Hearsay's cache and on Redis. The compared cases take turns. */
 public final class SpringCacheBench {
     private static final int ROWS = 5000;
     private static final int HITS = 500_000;
@@ -44,7 +49,15 @@ public final class SpringCacheBench {
     @EnableAutoConfiguration
     @EnableCaching
     @Import(Prices.class)
-    static class App {}
+    static class App {
+        /** By default, Spring Data Redis 4 does not wait for an eviction. */
+        @Bean
+        @ConditionalOnProperty(name = "hearsay.enabled", havingValue = "false")
+        CacheManager redis(RedisConnectionFactory connections) {
+            return RedisCacheManager.builder(RedisCacheWriter.create(connections, writer -> writer.immediateWrites()))
+                    .build();
+        }
+    }
 
     static class Prices {
         @Cacheable(cacheNames = "prices", key = "#p0")
@@ -80,7 +93,6 @@ public final class SpringCacheBench {
             Prices redis = start(
                     NO_DATABASE,
                     "hearsay.enabled=false",
-                    "spring.cache.type=redis",
                     "spring.data.redis.host=127.0.0.1",
                     "spring.data.redis.port=" + redisPort);
             List<Prices> readers = new ArrayList<>();
