@@ -48,7 +48,8 @@ public final class CacheLoadBench {
         for (Kind kind : Kind.values()) {
             try (SimulatedClusters sim =
                     SimulatedClusters.of(INSTANCES + hours).seed(1).start()) {
-                report.line(kind.name().toLowerCase(Locale.ROOT), new CacheLoadBench(kind, sim).run(hours), "% of reads");
+                report.line(
+                        kind.name().toLowerCase(Locale.ROOT), new CacheLoadBench(kind, sim).run(hours), "% of reads");
             }
         }
         report.print();

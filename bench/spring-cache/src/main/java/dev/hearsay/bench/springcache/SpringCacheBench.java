@@ -81,7 +81,8 @@ public final class SpringCacheBench {
     public static void main(String[] args) throws IOException, InterruptedException {
         int samples = args.length > 0 ? Integer.parseInt(args[0]) : 3000;
         int redisPort = freePort();
-        Process server = new ProcessBuilder("redis-server", "--bind", "127.0.0.1", "--port", "" + redisPort, "--save", "")
+        Process server = new ProcessBuilder(
+                        "redis-server", "--bind", "127.0.0.1", "--port", "" + redisPort, "--save", "")
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try {
@@ -138,7 +139,8 @@ public final class SpringCacheBench {
     }
 
     private static void printBatch(ConfigurableApplicationContext context, Prices prices) {
-        context.getBean(JdbcTemplate.class).update("INSERT INTO item (id, price) SELECT x, 1 FROM SYSTEM_RANGE(1, ?)", ROWS);
+        context.getBean(JdbcTemplate.class)
+                .update("INSERT INTO item (id, price) SELECT x, 1 FROM SYSTEM_RANGE(1, ?)", ROWS);
         EntityManagerFactory factory = context.getBean(EntityManagerFactory.class);
         EntityManager shared = SharedEntityManagerCreator.createSharedEntityManager(factory);
         Runnable batch = () -> shared.createQuery("FROM Item", Item.class)
