@@ -10,9 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Condition;
+import dev.hearsay.api.Seeds;
 import dev.hearsay.core.Config;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -126,6 +128,19 @@ class LongSplitTest {
         sim.run(ofSeconds(end.equals("restart") ? 70 : 10));
         assertEquals(List.of(true, true), List.of(app.keepsValues(0), app.keepsValues(1)));
         assertEquals(Optional.empty(), condition(0));
+    }
+
+    @Test
+    void completeListEndsTheWaitAlsoAtTheReplacement() {
+        List<Integer> pods = new ArrayList<>(List.of(1, 2));
+        sim.dns(name -> List.copyOf(pods)).await(sim.cluster(0).leave(), ofSeconds(60));
+        pods.forEach(pod -> sim.cluster(pod).seeds(Seeds.of("ready=ready/pods")));
+        sim.crash(0).run(ofMinutes(2)).powerOff(2);
+        pods.set(1, 0);
+        sim.restart(0).seeds(Seeds.of("ready=ready/pods"));
+        app.caches.set(0, app.builder(0).start());
+        sim.run(ofMinutes(4));
+        assertEquals(List.of(true, true), List.of(app.keepsValues(0), app.keepsValues(1)));
     }
 
     @Test

@@ -53,6 +53,16 @@ final class Absentees {
     void learn(List<Absentee> absentees) {
         forgetOutdated();
         absentees.stream().filter(each -> loop.member(each.name()) == null).forEach(this::remember);
+        for (Absentee each : absentees) {
+            // A replacement lists the member that it replaces, but its own complete list has never had that address.
+            Member listed = loop.member(each.name());
+            if (each.dropped()
+                    && listed != null
+                    && listed.address().equals(each.address())
+                    && absences.is(each.name(), State.FAILED)) {
+                absences.drop(each.name(), loop.nanoTime());
+            }
+        }
         Map<Integer, List<String>> losses = new TreeMap<>();
         for (Absentee each : absentees) {
             if (each.lossSize() > 0) {

@@ -280,6 +280,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
         List<Absentee> told = Absentee.decode(payload);
         loop.command(() -> {
             absentees.learn(told);
+            missingCount = missing().size();
             doubts.review();
             unlistedSince = absentees.unlistedSince();
         });
