@@ -10,8 +10,6 @@ import org.slf4j.LoggerFactory;
 /** Tells the operator why the caches hit less, and what ends that. Thread-safe. */
 final class Degradation {
     private static final String CONDITION = "cache_degraded";
-    private static final String REMEDY = "Restore the connection. If a member's process has stopped for good, run"
-            + " 'hearsay force-leave NAME', or call forceLeave";
     private static final int MAX_NAMES = 10;
 
     private final Group group;
@@ -56,7 +54,7 @@ final class Degradation {
                             + (bypass
                                     ? "bypassed"
                                     : "cleared every " + TimeUnit.NANOSECONDS.toMillis(group.stalenessNanos()) + " ms"),
-                    REMEDY);
+                    conditions.remedyForSilence());
         }
     }
 

@@ -81,6 +81,11 @@ public final class NodeConditions implements Conditions, IntegrationConditions, 
     }
 
     @Override
+    public String remedyForSilence() {
+        return SilentMembers.ifStopped("run 'hearsay force-leave NAME'");
+    }
+
+    @Override
     public void clear(String name) {
         list.clear(kind(name));
     }

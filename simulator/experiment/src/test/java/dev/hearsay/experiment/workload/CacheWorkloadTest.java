@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The cache's promises hold through a deployment, a split and a wrong clock. */
+/** The cache's promises hold through a deployment, a long split and a wrong clock. */
 class CacheWorkloadTest {
     private static final String SCENARIO = """
             name: cache
@@ -17,7 +17,7 @@ class CacheWorkloadTest {
             cluster: {members: 3, start: join}
             faults:
               - {at: 10s, for: 20s, rolling-restart: {who: all, at-once: 1, every: 10s, down: 4s, leave: true}}
-              - {at: 80s, for: 20s, partition: {between: n2}}
+              - {at: 50s, for: 80s, partition: {between: n2}}
               - {at: 140s, for: 100s, set-clock: {who: n1, by: -5m}}
             workload:
               cache: %s

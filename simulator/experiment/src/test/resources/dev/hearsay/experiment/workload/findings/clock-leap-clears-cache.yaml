@@ -6,7 +6,7 @@ duration: 969s
 cluster:
   members: 2
 faults:
-  - {at: 1s, replace: n1}
+  - {at: 1s, crash: n1}
   - {at: 58s, for: 3s, set-clock: {who: n0, by: 3617s}}
 workload:
   cache: {regroup: false}
