@@ -8,7 +8,7 @@ export default {
   "page.languages": "Язык",
   "page.theme": "Цвета",
   "page.steps": "Шаги",
-  "page.play": "Показать всё",
+  "page.play": "Смотреть",
   "page.stop": "Стоп",
   "page.document": "Hearsay: как слух обходит тысячу машин",
   "page.title": "Как слух обходит тысячу машин",
