@@ -72,7 +72,8 @@ final class RpcLock implements AutoCloseable {
                     : leases.withTerm(term).hold(name);
         }
         long atLeast = body.number("AtLeast");
-        this.outcome = request.thenCompose(result -> {
+        // A copy, because each poll that times out would otherwise withdraw the request.
+        this.outcome = request.copy().thenCompose(result -> {
             Optional<Grant> grant =
                     result instanceof Optional<?> maybe ? maybe.map(Grant.class::cast) : Optional.of((Grant) result);
             return grant.isPresent() && atLeast > 0
