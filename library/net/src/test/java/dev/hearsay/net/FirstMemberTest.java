@@ -59,7 +59,7 @@ class FirstMemberTest {
     @Test
     void ofAnUnusedCapabilityOnlyTheNameIsLoaded() {
         assertEquals(
-                List.of("CheckRunner", "NodeLeases", "NodePartitions", "NodeServices", "NodeTopics"),
+                List.of("CheckRunner", "NodeJobOffers", "NodeLeases", "NodePartitions", "NodeServices", "NodeTopics"),
                 matching("dev.hearsay.node.(lease|partition|service|topic)\\.").stream()
                         .map(name -> name.substring(name.lastIndexOf('.') + 1))
                         .sorted()
