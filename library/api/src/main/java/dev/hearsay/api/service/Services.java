@@ -21,7 +21,8 @@ import java.util.function.Consumer;
  * <p>A member that loses at least half of its cluster at once, and at least two members, may be the one that is cut off. If a service
  * then has no healthy instance left, {@link #instances} and all that chooses among them keep the last known instances.
  *
- * <p>Until the member has its cluster's data, a look-up throws a retryable {@link IllegalStateException}, and watchers wait.
+ * <p>Until the member has its cluster's data, a look-up throws a retryable {@link IllegalStateException}, and watchers wait. The same
+ * holds for an empty look-up at a member that has joined during a split, until an older member has told it the last known instances.
  *
  * <p>Any thread may call any method, and none blocks. Returned collections are immutable. Names match in any letter case.
  *

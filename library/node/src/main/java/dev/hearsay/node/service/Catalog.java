@@ -1,4 +1,5 @@
 package dev.hearsay.node.service;
+import java.util.ArrayList;
 
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.service.CheckState;
@@ -72,6 +73,9 @@ public final class Catalog {
     /** @param process the writer of the facts that these instances come from */
     private record Provider(long process, Host host, TreePMap<String, ServiceInstance> instances) {}
 
+    /** What a failed member offered, as one member tells another. */
+    record LastKnown(long process, List<ServiceFact> facts) {}
+
     private final NodeLoop loop;
     private final String self;
     private final LongSupplier factMillis;
@@ -84,6 +88,9 @@ public final class Catalog {
 
     /** The failed members as they were last listed. */
     private final Map<String, Provider> failedProviders = new ConcurrentHashMap<>();
+
+    /** What {@link #adopt} has taken since the last refresh. */
+    private final Map<String, LastKnown> adopted = new TreeMap<>();
 
     /** Their instances by name. */
     private final Map<String, Listing> failedListings = new TreeMap<>();
@@ -200,6 +207,30 @@ public final class Catalog {
         }
     }
 
+    /** Returns what a failed member offered; null if this member cannot tell. */
+    @Nullable LastKnown lastKnown(String member) {
+        Provider provider = failedProviders.get(member);
+        if (provider == null) {
+            Member known = loop.member(member);
+            return known != null && known.state() == MemberState.DEAD ? new LastKnown(0, List.of()) : null;
+        }
+        List<CheckState> shared = provider.host.checks;
+        List<ServiceFact> facts = new ArrayList<>(List.of(new ServiceFact(null, shared.subList(1, shared.size()))));
+        for (ServiceInstance each : provider.instances.values()) {
+            facts.add(new ServiceFact(
+                    each.service(), each.checks().subList(shared.size(), each.checks().size())));
+        }
+        return new LastKnown(provider.process, facts);
+    }
+
+    /** Takes what an older member knows of a member in doubt. The next {@link #refresh} publishes it. */
+    void adopt(String member, LastKnown known) {
+        if (doubt.unlisted().containsKey(member)) {
+            adopted.put(member, known);
+            stale(member);
+        }
+    }
+
     /** A member has another status, address or tags. */
     public void memberChanged(String member, NavigableMap<EntryId, Entry> entries) {
         if (entries.containsKey(EntryId.first(StateKind.FACT, member)) || failedProviders.containsKey(member)) {
@@ -233,6 +264,7 @@ public final class Catalog {
             refreshUnlisted(each.getKey(), entries, changedUnlisted);
         }
         stale.clear();
+        adopted.clear();
         if (doubtChanged) {
             failedListings.keySet().forEach(name -> changed.computeIfAbsent(name, this::published));
         }
@@ -328,7 +360,8 @@ public final class Catalog {
         String name = member.name();
         boolean readable = Views.fact(entries, name, ServiceFact.INCARNATION, factMillis.getAsLong()) != null;
         if (!readable && (kept != null || factsMayHaveExpired.test(name))) {
-            return kept;
+            LastKnown told = adopted.get(name);
+            return kept == null && told != null ? fromOlderMember(member, told) : kept;
         }
         Host host = host(member, Endpoints.toAddress(member.address()).host(), health(""), entries);
         TreePMap<String, ServiceInstance> instances = kept == null ? TreePMap.empty() : kept.instances;
@@ -337,6 +370,18 @@ public final class Catalog {
             instances = instance == null ? instances : instances.plus(id, instance);
         }
         return new Provider(process(name, entries), host, instances);
+    }
+
+    private static Provider fromOlderMember(ClusterMember member, LastKnown told) {
+        List<CheckState> checks = new ArrayList<>(List.of(health("")));
+        told.facts.stream().filter(fact -> fact.service() == null).forEach(fact -> checks.addAll(fact.checks()));
+        Host host = new Host(Endpoints.toAddress(member.address()).host(), member.tags(), List.copyOf(checks));
+        TreePMap<String, ServiceInstance> instances = TreePMap.empty();
+        for (ServiceFact fact : told.facts) {
+            ServiceInstance instance = instance(member.name(), host, fact);
+            instances = instance == null ? instances : instances.plus(fact.id(), instance);
+        }
+        return new Provider(told.process, host, instances);
     }
 
     private void refreshFailed(String member, @Nullable Provider next, Map<String, Listing> changed) {

@@ -6,11 +6,11 @@ import dev.hearsay.node.presence.SilentMembers;
 import java.util.Collection;
 
 /**
- * A look-up has no answer, because the agent cannot tell what the other members offer. See
+ * A look-up has no answer, because the member cannot tell what the other members offer. See
  * {@link NodeServices#requireKnown}.
  */
 public final class CatalogUnknown extends NoDataYet {
-    static final String CAUSE = "the agent has not reached its cluster, or half of it, since its start";
+    static final String CAUSE = "this member has not reached its cluster, or half of it, since its start";
 
     private static final int NAMED = 5;
     private static final long serialVersionUID = 1L;

@@ -49,7 +49,13 @@ public final class NodeServices implements Services, HandsOver {
     private final FeatureContext context;
     private final Catalog catalog;
     private final NodePresence presence;
+
+    /** Null until the first doubt. */
+    @Nullable LastKnownFetch lastKnown;
+
+    /** Whether a look-up or a watcher has met a member whose services are missing. */
     private volatile boolean hasRefused;
+
     private final Registry registry;
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
     private final List<Consumer<Set<String>>> followers = new CopyOnWriteArrayList<>();
@@ -75,6 +81,9 @@ public final class NodeServices implements Services, HandsOver {
                 new Registry(context.loop(), runner, context.setup().state().maxValueBytes());
         this.draws = new AtomicLong(
                 Prng.mix(context.name().hashCode() ^ context.loop().nanoTime()));
+        if (!presence.possibleSplit().members().isEmpty()) {
+            context.loop().command(this::onTurnEnd);
+        }
         // A doubt ends at a timer, outside of any turn.
         presence.onPossibleSplit(() -> context.loop().command(this::onTurnEnd));
     }
@@ -122,8 +131,15 @@ public final class NodeServices implements Services, HandsOver {
     public void onTurnEnd() {
         catalog.refresh(context.entries(), presence.possibleSplit());
         registry.confirm(context.name());
-        if (hasRefused && awaited().isEmpty()) {
+        if (lastKnown == null && !presence.possibleSplit().members().isEmpty()) {
+            lastKnown = new LastKnownFetch(context, catalog, this::awaited, this::onTurnEnd);
+            context.loop().command(lastKnown::answerOthers);
+        }
+        if (lastKnown != null && !awaited().isEmpty()) {
+            lastKnown.begin();
+        } else if (hasRefused) {
             hasRefused = false;
+            watches.forEach(Watch::repeat);
             context.loop().conditions().clear(ConditionKind.CATALOG_UNKNOWN);
         }
     }
@@ -158,6 +174,15 @@ public final class NodeServices implements Services, HandsOver {
         return catalog.listing(requireNonNull(name, "name is null"));
     }
 
+    /** Returns what an application picks from. That is empty only if this member knows all that it would get. */
+    private Listing usable(String name) {
+        Listing usable = listing(name).usable();
+        if (presence.possibleSplit().fromSeveral() && usable.healthy().isEmpty()) {
+            refuseWhileAwaiting(awaited());
+        }
+        return usable;
+    }
+
     @Override
     public List<String> names() {
         context.lifecycle().reads().check();
@@ -166,7 +191,7 @@ public final class NodeServices implements Services, HandsOver {
 
     @Override
     public List<ServiceInstance> instances(String name) {
-        return listing(name).usable().healthy();
+        return usable(name).healthy();
     }
 
     @Override
@@ -221,9 +246,10 @@ public final class NodeServices implements Services, HandsOver {
 
     /** Returns the members that may run, and whose services this member does not know. */
     private List<String> awaited() {
-        return presence.possibleSplit().unlisted().keySet().stream()
-                .filter(name -> !catalog.hasFailed(name))
-                .toList();
+        Set<String> unlisted = presence.possibleSplit().unlisted().keySet();
+        return unlisted.isEmpty()
+                ? List.of()
+                : unlisted.stream().filter(name -> !catalog.hasFailed(name)).toList();
     }
 
     private void refuseWhileAwaiting(List<String> names) {
@@ -235,7 +261,11 @@ public final class NodeServices implements Services, HandsOver {
                             ConditionKind.CATALOG_UNKNOWN,
                             "look-ups fail, because " + CatalogUnknown.CAUSE,
                             CatalogUnknown.remedy(names));
-            hasRefused = true;
+            if (!hasRefused) {
+                hasRefused = true;
+                // The services may have arrived since the caller looked.
+                context.loop().command(this::onTurnEnd);
+            }
             throw new CatalogUnknown(names);
         }
     }
@@ -268,14 +298,14 @@ public final class NodeServices implements Services, HandsOver {
     @Override
     public Optional<ServiceInstance> roundRobin(String name) {
         ZonePreference preferred = preference.current();
-        Listing usable = listing(name).usable();
+        Listing usable = usable(name);
         return (preferred == null ? usable : usable.zones(preferred).next()).next();
     }
 
     @Override
     public void examine(Checkup checkup) {
         LoopbackChecks.examine(context.members(), this, checkup);
-        if (preference.current() != null && context.lifecycle().reads().isOpen()) {
+        if (preference.current() != null && context.lifecycle().reads().isOpen() && awaited().isEmpty()) {
             ZoneChecks.examine(context.members().self(), this, checkup);
         }
     }
@@ -292,7 +322,7 @@ public final class NodeServices implements Services, HandsOver {
 
     private Listing drawZone(String name) {
         ZonePreference preferred = preference.current();
-        Listing usable = listing(name).usable();
+        Listing usable = usable(name);
         return preferred == null ? usable : usable.zones(preferred).at(Prng.mix(draws.incrementAndGet()));
     }
 
@@ -334,7 +364,13 @@ public final class NodeServices implements Services, HandsOver {
         requireNonNull(listener, "listener is null");
         AtomicReference<@Nullable List<ServiceInstance>> told = new AtomicReference<>();
         Watch watch = new Watch(folded, names -> {
-            List<ServiceInstance> instances = instances(folded);
+            List<ServiceInstance> instances;
+            try {
+                instances = instances(folded);
+            } catch (CatalogUnknown notYet) {
+                // The watch is repeated when the services are known.
+                return;
+            }
             if (!instances.equals(told.getAndSet(instances))) {
                 listener.accept(instances);
             }
@@ -465,6 +501,12 @@ public final class NodeServices implements Services, HandsOver {
             if (only == null || names.contains(only)) {
                 add(only == null ? names : Collections.singleton(only));
                 wake();
+            }
+        }
+
+        void repeat() {
+            if (only != null) {
+                offer(Collections.singleton(only));
             }
         }
 

@@ -62,6 +62,10 @@ public record ServiceFact(@Nullable Service service, List<CheckState> checks) {
         return text.startsWith(PREFIX) ? text.substring(PREFIX.length()) : null;
     }
 
+    String id() {
+        return service == null ? Services.WHOLE_MEMBER : service.id();
+    }
+
     Bytes encode() {
         BinaryWriter out = new BinaryWriter().u8(VERSION);
         if (service != null) {

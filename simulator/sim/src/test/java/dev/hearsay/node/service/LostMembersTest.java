@@ -1,4 +1,8 @@
 package dev.hearsay.node.service;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.node.request.Requests;
 
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
@@ -193,24 +197,53 @@ class LostMembersTest {
     }
 
     @Test
-    void anAgentThatStartsAfterTheFactsHaveExpiredDeniesNothing() {
+    void aSideThatIsReplacedAfterTheFactsHaveExpiredPassesTheLastKnownInstancesOn() {
+        start(2, 2);
+        List<ServiceInstance> before = caller.services().instances("web");
+        lose(Loss.DROPPED).run(ofHours(2));
+        for (int node : near) {
+            pool.await(pool.terminate(node), ofMinutes(1));
+            restartBeside(node, 1 - node);
+            assertEquals(before, caller.services().instances("web"));
+            assertEquals(names(far), atAgent("web", any -> true));
+            assertEquals(List.of(), inJava("nothing"));
+        }
+        List<List<ServiceInstance>> heard = new ArrayList<>();
+        caller.services().watch("web", heard::add);
+        pool.cluster(0).seeds(Seeds.of(pool.address(2)));
+        pool.heal().run(ofMinutes(3));
+        assertEquals(before, caller.services().allInstances("web"));
+        assertEquals(List.of(before), heard);
+    }
+
+    @Test
+    void aNewcomerThatNobodyCanTellDeniesNothing() {
         start(2, 2);
         lose(Loss.DROPPED).run(ofHours(2)).crash(0);
+        // A member of 0.9.0 has no such handler.
+        pool.cluster(1).feature(NodeServices.class).lastKnown.answers.close();
         restartBeside(0, 1);
+        List<List<String>> heard = new ArrayList<>();
+        caller.services().watch("web", instances -> heard.add(members(instances)));
+        assertThrows(CatalogUnknown.class, () -> inJava("web"));
+        assertThrows(CatalogUnknown.class, () -> caller.services().roundRobin("web"));
         assertEquals(List.of("n1"), atAgent("mixed", any -> true));
         assertThrows(CatalogUnknown.class, () -> atAgent("web", any -> true));
         assertEquals("split_suspected catalog_unknown", conditions());
+        pool.run(ofMinutes(1));
+        assertEquals(List.of(), heard);
         pool.heal().run(ofMinutes(3));
+        assertEquals(names(far), heard.get(heard.size() - 1));
         assertEquals(names(far), atAgent("web", any -> true));
         assertEquals("", conditions());
     }
 
     @Test
-    void anAgentThatRestartsLongAfterHalfWereKilledListsTheRest() {
+    void anAgentThatRestartsLongAfterHalfWereKilledListsWhatTheOthersDo() {
         start(2, 2);
         lose(Loss.KILLED).run(ofHours(2)).crash(0);
         restartBeside(0, 1);
-        assertEquals(List.of("mixed"), caller.feature(NodeServices.class).namesWithFailed());
+        assertEquals(pool.cluster(1).feature(NodeServices.class).namesWithFailed(), caller.feature(NodeServices.class).namesWithFailed());
         assertEquals("split_suspected", conditions());
     }
 
