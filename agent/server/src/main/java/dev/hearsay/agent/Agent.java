@@ -148,11 +148,10 @@ public final class Agent {
         Bootstrap mode = Bootstrap.parse(settings.text(Setting.BOOTSTRAP));
         // An agent without shared state has no data to wait for, and starts as Serf does.
         boolean atOnce = mode == Bootstrap.AUTO && !settings.on(Setting.STATE);
-        JoinGate gate = new JoinGate(
+        JoinGate gate = JoinGate.of(
                 cluster,
                 atOnce ? Bootstrap.ALWAYS : mode,
-                joining.seeksOthers()
-                        || cluster.feature(NodeLifecycle.class).remembered().expectsOthers(),
+                joining.seeksOthers(),
                 atOnce ? Duration.ZERO : settings.time(Setting.JOIN_WAIT),
                 cluster::certificateExpired);
         cluster.startServices();

@@ -33,6 +33,37 @@ class JoinGateTest {
         assertTrue(gate(1, false, WAIT).isOpen());
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void anAgentWithoutSeedsRestartsOnlyIntoItsCluster(boolean wrongKey, boolean announced) {
+        write(20, 10);
+        seeds(1, 0);
+        nodes.run(WAIT);
+        if (announced) {
+            nodes.await(nodes.cluster(0).announceRestart(WAIT), BOUND);
+        }
+        nodes.crash(0).run(Duration.ofSeconds(5)).wrongKey(0, wrongKey).restart(0);
+        JoinGate gate = seedless(0);
+        if (wrongKey) {
+            nodes.run(BOUND);
+            assertTrue(gate.isShutOut());
+            assertFalse(gate.isOpen() || gate.completesStart(true));
+        } else {
+            nodes.await(() -> opensWith(20, 0, gate), BOUND);
+        }
+    }
+
+    @Test
+    void aFirstAgentWithoutSeedsListensForThreeSeconds() {
+        assertEquals(3, nodes.await(seedless(1)::isOpen, BOUND).toSeconds());
+    }
+
+    private JoinGate seedless(int node) {
+        JoinGate gate = JoinGate.of(nodes.cluster(node), Bootstrap.AUTO, false, WAIT, () -> false);
+        gate.onSeeded();
+        return gate;
+    }
+
     @Test
     void aWaitOfZeroIsNoneOnlyWithBootstrapAlways() {
         assertTrue(new JoinGate(nodes.cluster(1), Bootstrap.ALWAYS, true, Duration.ZERO, () -> false).isOpen());

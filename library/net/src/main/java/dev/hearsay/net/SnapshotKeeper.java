@@ -1,4 +1,5 @@
 package dev.hearsay.net;
+import java.util.function.BooleanSupplier;
 
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.core.Address;
@@ -55,6 +56,7 @@ final class SnapshotKeeper implements Remembered {
 
     private String self = "";
     private volatile boolean namesOthers;
+    private volatile BooleanSupplier hasArrived = () -> false;
     private boolean hasMetOthers;
     private long eventTime;
     private long queryTime;
@@ -105,9 +107,10 @@ final class SnapshotKeeper implements Remembered {
         }
     }
 
+    /** A new file says nothing, because somebody may have emptied the folder. */
     @Override
     public boolean wasAlone() {
-        return !namesOthers && !remembered.leftOthers();
+        return !remembered.equals(SnapshotContent.NOTHING) && !namesOthers && !remembered.leftOthers();
     }
 
     /** Serf and releases up to 0.8 also wrote the node's own names. Only a clock or a failure proves company. */
@@ -141,6 +144,7 @@ final class SnapshotKeeper implements Remembered {
         }
         NodeLifecycle lifecycle = cluster.feature(NodeLifecycle.class);
         lifecycle.onSnapshot(this);
+        hasArrived = lifecycle::hasArrived;
         if (namesOthers) {
             var unused = loop.schedule(() -> expire(cluster), config.reapFailedAfterNanos(), TimeUnit.NANOSECONDS);
             attempt(cluster, loop, config.reconnectIntervalNanos(), addresses(cluster), 0);
@@ -294,6 +298,10 @@ final class SnapshotKeeper implements Remembered {
 
     /** Closes the file. Completes when everything is on the disk. */
     CompletableFuture<Void> close() {
+        if (file != null && !namesOthers && hasArrived.getAsBoolean()) {
+            // So that the file of a member that was ready by itself differs from a new one.
+            file.clocks(1, eventTime, queryTime);
+        }
         return file == null ? CompletableFuture.completedFuture(null) : file.close();
     }
 }

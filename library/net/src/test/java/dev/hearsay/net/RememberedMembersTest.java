@@ -42,7 +42,8 @@ class RememberedMembersTest {
     void loneMemberIsReadyAtOnceUnderEachNewName() throws Exception {
         for (String name : List.of("first", "second", "third")) {
             Cluster lone = nodes.start(remembering(name).bootstrap(Bootstrap.MAJORITY));
-            assertTrue(lone.ready().isDone() && snapshot(lone).wasAlone());
+            assertTrue(lone.ready().isDone());
+            assertEquals(!name.equals("first"), snapshot(lone).wasAlone(), "a new file says nothing");
             lone.tags(Map.of("role", "web")).get(20, TimeUnit.SECONDS);
             stop(lone);
         }
