@@ -148,7 +148,7 @@ public final class Node {
         DelegateState above = new DelegateState(delegate, membership, intents, userEvents, heard, counters);
         antiEntropy = new AntiEntropy(context, membership, above, forwarding, waves);
         listRepair = new ListRepair(context, membership, antiEntropy, waves);
-        reconnects = new Reconnects(context.with(new Prng(Prng.mix(seed + 4))), membership, antiEntropy);
+        reconnects = new Reconnects(context.with(new Prng(Prng.mix(seed + 4))), membership, antiEntropy, listRepair);
         pingers = new Pingers(context, membership, antiEntropy);
         reaper = new Reaper(context, membership);
         departure = new Departure(context, membership, intents, dissemination, gossip, forwarding, waves, guards);

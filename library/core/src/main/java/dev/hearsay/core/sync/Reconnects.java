@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A member also takes part if most of its failed members have returned since the last round. It has probably missed the
  * refutations of the rest, and may be the only member that still lists them as failed.
+ *
+ * <p>After a fresh verdict, those that take part also compare lists with a live member. The failed one may have moved during a
+ * split that was too short for other verdicts, and no ping finds its new address.
  */
 public final class Reconnects {
     private static final int CALLERS = 4;
@@ -48,6 +51,7 @@ public final class Reconnects {
     private final MemberTable table;
     private final Membership membership;
     private final AntiEntropy antiEntropy;
+    private final ListRepair listRepair;
 
     /** The members that were pinged in this round, by the number of the ping. */
     private final Map<Integer, String> pinged = new HashMap<>();
@@ -59,11 +63,12 @@ public final class Reconnects {
 
     private int failedAtLastRound;
 
-    public Reconnects(NodeContext node, Membership membership, AntiEntropy antiEntropy) {
+    public Reconnects(NodeContext node, Membership membership, AntiEntropy antiEntropy, ListRepair listRepair) {
         this.node = node;
         this.table = node.table();
         this.membership = membership;
         this.antiEntropy = antiEntropy;
+        this.listRepair = listRepair;
     }
 
     private boolean isNeeded() {
@@ -98,6 +103,9 @@ public final class Reconnects {
         int side = Math.max(1, table.live() - membership.suspicions().size());
         if (node.random().below(side) >= CALLERS && !mostReturned) {
             return;
+        }
+        if (age < BACKOFF_PERIODS * period) {
+            listRepair.compareWithAny(now, out);
         }
         for (int i = 0; i < MAX_PINGS && !failed.isEmpty(); i++) {
             Member member = failed.remove(i == 0 ? 0 : node.random().below(failed.size()));

@@ -59,6 +59,18 @@ class MovedMemberTest {
         assertTrue(listsPresentAddress(OBSERVER));
     }
 
+    /** The split is long enough for a verdict on the old process, but too short for all verdicts on the other side. */
+    @SimulatedTest(nodes = 16, seeds = 6)
+    void verdictOnTheOldAddressDoesNotOutlastAShortSplit(SimulatedClustersBuilder builder) {
+        clusters = builder.seeds(0).start().run(ofSeconds(70));
+        clusters.isolate(12, 13, 14, 15).await(clusters.cluster(MOVES).announceRestart(ofSeconds(60)), PATIENCE);
+        clusters.crash(MOVES).restartElsewhere(MOVES);
+        clusters.await(() -> listsPresentAddress(0), PATIENCE);
+        clusters.run(ofSeconds(3)).heal();
+
+        clusters.await(() -> IntStream.range(0, 16).allMatch(this::listsPresentAddress), ofSeconds(10));
+    }
+
     private boolean listsPresentAddress(int observer) {
         var listed = clusters.cluster(observer).member(clusters.name(MOVES)).orElseThrow();
         return listed.address().equals(clusters.cluster(MOVES).self().address());
