@@ -1,4 +1,5 @@
 package dev.hearsay.agent;
+import dev.hearsay.node.arrival.NodeArrival;
 
 import dev.hearsay.HearsayException;
 import dev.hearsay.agent.access.HttpSecurity;
@@ -221,6 +222,7 @@ public final class Agent {
 
     private void listen(Cluster cluster) {
         LOG.info("Hearsay agent starting");
+        cluster.feature(NodeArrival.class).keepRunningWithoutName();
         cluster.listen(this::stopIfNameLost);
         var unused = cluster.closed()
                 .whenComplete((ok, broken) -> lifecycle.failed(

@@ -52,7 +52,7 @@ public record MemberEvent(Kind kind, ClusterMember member, String by) {
         NAME_CONFLICT,
         /**
          * This member's name belongs to the process at the address in {@link MemberEvent#by}, according to most members
-         * that answered. A Serf agent exits then. The application decides what to do.
+         * that answered. If this member is ready, it shuts down.
          */
         NAME_LOST
     }

@@ -309,6 +309,11 @@ public final class Node {
         }
     }
 
+    /** Makes a second process of this node's name see the conflict too. Call it only if most members list this node. */
+    public void outbidNamesake(long now) {
+        membership.outbidNamesake(now);
+    }
+
     /** Returns whether a {@linkplain Guards guard stream} to the member is open. */
     public boolean guards(String member) {
         return guards.watches(member);

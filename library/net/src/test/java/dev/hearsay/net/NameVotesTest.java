@@ -1,4 +1,6 @@
 package dev.hearsay.net;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -35,6 +37,29 @@ class NameVotesTest {
                 .config(Nodes.FAST.toBuilder()
                         .gossipInterval(Duration.ofMillis(200))
                         .build()));
+    }
+
+    /** Each has joined a seed that had not heard of the other. */
+    @ParameterizedTest
+    @ValueSource(longs = {50, 200})
+    void ofTwoReadyProcessesTheOneThatFewerMembersListShutsDown(long losersIncarnation) throws Exception {
+        List<Cluster> others = List.of(start("n0", 100), start("n2", 100), start("n3", 100));
+        Cluster winner = start("n1", 100);
+        Cluster loser = start("n1", losersIncarnation);
+        Nodes.join(others.get(1), others.get(0));
+        Nodes.join(winner, others.get(0));
+        Nodes.join(loser, others.get(2));
+        Nodes.awaitAlive(others.subList(0, 2), 3);
+        for (Cluster each : List.of(winner, loser, others.get(2))) {
+            each.ready().get(20, TimeUnit.SECONDS);
+        }
+
+        Nodes.join(others.get(2), others.get(0));
+        loser.closed().get(90, TimeUnit.SECONDS);
+        Await.until("all list the winner", () -> others.stream().allMatch(each -> each.member("n1")
+                .filter(listed -> listed.status().live() && listed.address().equals(winner.self().address()))
+                .isPresent()));
+        assertFalse(winner.closed().isDone());
     }
 
     @Test

@@ -40,7 +40,7 @@ public final class Membership {
     private final Counters counters;
     private final Rumors rumors;
     private final Intents intents;
-    private final PendingNameClaims conflicts = new PendingNameClaims();
+    final PendingNameClaims conflicts = new PendingNameClaims();
     final FlapDamping damping;
     private Consumer<Member> onForgotten = member -> {};
     private final Suspicions suspicions;
@@ -341,6 +341,14 @@ public final class Membership {
         if (rival != null && listsRivalOf(seed) && !refused(holder.toAlive())) {
             replace(rival, holder, self.name(), out);
             nameConflict(holder, rival.toAlive(), now, out);
+        }
+    }
+
+    /** Outbids a second process of this node's name, which ignores older claims as its predecessor's. */
+    public void outbidNamesake(long now) {
+        Message.Alive claim = conflicts.take(self.name(), now);
+        if (claim != null) {
+            defend(claim.incarnation());
         }
     }
 

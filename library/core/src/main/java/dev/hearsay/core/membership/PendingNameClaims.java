@@ -30,7 +30,7 @@ final class PendingNameClaims {
     private static final class Entry {
         long toldAt = NEVER;
         long probedAt = NEVER;
-        long claimedAt;
+        long expiresAt;
 
         Message.@Nullable Alive claim;
     }
@@ -41,7 +41,7 @@ final class PendingNameClaims {
         Message.Alive older = entry.claim;
         if (older == null || !Incarnation.newer(older.incarnation(), claim.incarnation())) {
             entry.claim = claim;
-            entry.claimedAt = now;
+            entry.expiresAt = now + WAITING_NANOS;
         }
     }
 
@@ -68,7 +68,7 @@ final class PendingNameClaims {
     /** Returns the claim that waits for the holder to go; null if there is none or it has expired. */
     Message.@Nullable Alive find(String name, long now) {
         Entry entry = entries.get(name);
-        return entry != null && now - entry.claimedAt < WAITING_NANOS ? entry.claim : null;
+        return entry != null && now - entry.expiresAt < 0 ? entry.claim : null;
     }
 
     /** Removes the claim, and returns it as {@link #find} does. */
@@ -79,6 +79,14 @@ final class PendingNameClaims {
             entry.claim = null;
         }
         return claim;
+    }
+
+    /** The holder runs, so the claimant is a second process. Its claim lasts only as long as it repeats it. */
+    void onHolderAnswered(String name, long now) {
+        Entry entry = entries.isEmpty() ? null : entries.get(name);
+        if (entry != null && entry.expiresAt - now > PROBED_NANOS) {
+            entry.expiresAt = now + PROBED_NANOS;
+        }
     }
 
     /** Drops the claim if the holder's new incarnation is at least as high. */

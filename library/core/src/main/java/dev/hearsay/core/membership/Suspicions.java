@@ -138,6 +138,7 @@ public final class Suspicions {
     /** Handles an answer or a heartbeat. That gives a suspect more time, but only a refutation ends the suspicion. */
     public void onAnswer(String member, long now, Outbox out) {
         doubts.onAnswer(member);
+        membership.conflicts.onHolderAnswered(member, now);
         Suspicion suspicion = doubts.suspicion(member);
         if (suspicion != null) {
             suspicion.answered(now);

@@ -22,6 +22,7 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
     private @Nullable Search search;
     private @Nullable HeldQuestions questions;
     private volatile @Nullable Decision decision;
+    private volatile boolean runsWithoutName;
     private volatile BootstrapWaits waits = BootstrapWaits.DEFAULT;
 
     /** A member that searches again does not repeat its waits. */
@@ -130,6 +131,16 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
     @Override
     public void waits(BootstrapWaits next) {
         waits = next;
+    }
+
+    /** Leaves it to the caller to stop a member that has lost its name to another process. Any thread. */
+    public void keepRunningWithoutName() {
+        runsWithoutName = true;
+    }
+
+    /** Returns whether the loss of its name stops the member. One that is not ready does no harm, and may yet get the name. */
+    public boolean stopsWithoutName() {
+        return !runsWithoutName && context.lifecycle().hasArrived();
     }
 
     /** See {@link Joins#withdraw}. */

@@ -1,4 +1,5 @@
 package dev.hearsay.node.serf;
+import java.util.Collections;
 
 import dev.hearsay.api.QueryListener;
 import dev.hearsay.api.QueryResult;
@@ -23,8 +24,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Settles a name that two processes claim. As in Serf, the node asks all members at which address they know its name.
- * Serf quits if most answers name another address. We require more evidence ({@link NameVote}), and only tell the
- * application. On the loop.
+ * Serf quits if most answers name another address. We require more evidence ({@link NameVote}).
+ *
+ * <p>Only the older process sees the conflict. If it wins although some member lists the other one, it outbids that one, which
+ * then holds a vote of its own. On the loop.
  */
 final class NameVotes {
     private static final Logger log = LoggerFactory.getLogger(NameVotes.class);
@@ -64,9 +67,13 @@ final class NameVotes {
             }
         }
         Member self = driver.snapshot().self();
-        Address holder = NameVote.lostTo(self.address(), said, driver.snapshot().live() - 1);
+        int others = driver.snapshot().live() - 1;
+        Address holder = NameVote.lostTo(self.address(), said, others);
+        int own = Collections.frequency(said, self.address());
         if (holder != null) {
             driver.say(new Event.NameLost(self, holder));
+        } else if (2 * own > others && own < said.size()) {
+            driver.turn((node, now, out) -> node.outbidNamesake(now));
         }
     }
 

@@ -1,4 +1,12 @@
 package dev.hearsay.node.join;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.List;
+import dev.hearsay.api.ClusterMember.Status;
+import dev.hearsay.api.ClusterMember;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static java.time.Duration.ofMillis;
 
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -12,6 +20,24 @@ import org.junit.jupiter.api.Test;
 
 class ContestedNameTest {
     private static final RequestType<String, String> WHO = RequestType.of("who", Codec.TEXT, Codec.TEXT);
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void duplicateThatHasEndedDoesNotInheritTheName(boolean holderLeaves) {
+        SimulatedClusters pool = SimulatedClusters.of(5).seed(1).seeds(0, 2).start().run(ofSeconds(70));
+        pool.await(pool.terminate(4), ofSeconds(40));
+        var own = pool.cluster(1).self().address();
+        pool.run(ofSeconds(5)).restartAs(4, 1).seeds(Seeds.of("n2"));
+        pool.run(ofSeconds(30)).crash(4).run(ofSeconds(15));
+        var unused = holderLeaves ? pool.terminate(1) : pool.crash(1);
+        pool.run(ofSeconds(30));
+
+        for (int observer : List.of(0, 2, 3)) {
+            ClusterMember listed = pool.cluster(observer).member("n1").orElseThrow();
+            assertEquals(own, listed.address());
+            assertEquals(holderLeaves ? Status.LEFT : Status.FAILED, listed.status());
+        }
+    }
 
     @Test
     void requestReachesTheHolderOfANameAfterASecondProcessHasConnected() {
