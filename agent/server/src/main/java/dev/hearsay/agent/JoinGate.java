@@ -28,9 +28,6 @@ final class JoinGate {
     /** The longest wait that {@link #awaitEnd} sits out: the default one. */
     private static final Duration LONGEST_HELD_WAIT = Duration.ofSeconds(15);
 
-    /** A cluster calls a departed seed about seven times in this time, and pings a failed member at least once. */
-    private static final Duration CALL_WAIT = Duration.ofSeconds(3);
-
     private static final String JOINING = "the agent is still joining its cluster";
 
     private final NodeLifecycle node;
@@ -63,15 +60,11 @@ final class JoinGate {
 
     /** Makes the gate of an agent. One that knows of no others is its own sole seed, because a cluster may know the agent. */
     static JoinGate of(Cluster cluster, Bootstrap mode, boolean hasSeeds, Duration wait, BooleanSupplier certificateExpired) {
-        Remembered remembered = cluster.feature(NodeLifecycle.class).remembered();
-        boolean expectsOthers = hasSeeds || remembered.expectsOthers();
-        InetAddress own = cluster.self().address().getAddress();
-        boolean mayBeCalled = (mode == Bootstrap.AUTO || mode == Bootstrap.MAJORITY)
-                && !remembered.wasAlone()
-                && (own == null || !own.isLoopbackAddress());
-        return !expectsOthers && mayBeCalled
-                ? new JoinGate(cluster, Bootstrap.AUTO, true, wait.compareTo(CALL_WAIT) < 0 ? wait : CALL_WAIT, certificateExpired)
-                : new JoinGate(cluster, mode, expectsOthers, wait, certificateExpired);
+        boolean expectsOthers = hasSeeds || cluster.feature(NodeLifecycle.class).remembered().expectsOthers();
+        Duration forCalls = cluster.feature(NodeArrival.class).waitForCalls(wait);
+        return expectsOthers || forCalls.isZero() || mode == Bootstrap.ALWAYS || mode == Bootstrap.NEVER
+                ? new JoinGate(cluster, mode, expectsOthers, wait, certificateExpired)
+                : new JoinGate(cluster, Bootstrap.AUTO, true, forCalls, certificateExpired);
     }
 
     /** Notes that the node has all its seeds. */

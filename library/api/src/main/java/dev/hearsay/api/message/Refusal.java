@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 /**
  * A handler throws this, or fails its future with it, to decline a request, such as a bid that is too low. The caller gets
  * the code and the reason in a {@link RefusedException}. A refusal is an answer, so it is neither logged nor counted as a
- * failure. It has no stack trace, and the caller does not learn its subclass.
+ * failure. It has no stack trace, and the caller does not learn its subclass. A handler that lets the
+ * {@code RefusedException} of another request escape has failed.
  */
 public class Refusal extends RuntimeException {
     /** The most characters in a code. */

@@ -43,7 +43,7 @@ record BootstrapRule(
         long majorityNanos,
         long withBrokenNanos) {
     /** A cluster calls a departed seed about seven times in this time, and pings a listed one about three times. */
-    private static final long QUIET_NANOS = Duration.ofSeconds(3).toNanos();
+    static final long QUIET_NANOS = Duration.ofSeconds(3).toNanos();
 
     /** Twice the time for which Kubernetes' DNS may remember that a name had no address. A crashed process returns sooner. */
     private static final long BROKEN_NANOS = Duration.ofMinutes(1).toNanos();

@@ -1,4 +1,7 @@
 package dev.hearsay.node.arrival;
+import dev.hearsay.node.runtime.Endpoints;
+import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.internal.BootstrapWaits;
@@ -131,6 +134,16 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
     @Override
     public void waits(BootstrapWaits next) {
         waits = next;
+    }
+
+    /**
+     * Returns how long a member that knows of no others should wait, because a cluster may know the member and call it. Zero on
+     * loopback, and if its snapshot says that it was alone. Any thread.
+     */
+    public Duration waitForCalls(Duration atMost) {
+        boolean mayBeCalled = !context.lifecycle().remembered().wasAlone()
+                && !Endpoints.toIp(context.loop().snapshot().self().address().ip()).isLoopbackAddress();
+        return Duration.ofNanos(mayBeCalled ? Math.min(BootstrapRule.QUIET_NANOS, TimeUnit.NANOSECONDS.convert(atMost)) : 0);
     }
 
     /** Leaves it to the caller to stop a member that has lost its name to another process. Any thread. */
