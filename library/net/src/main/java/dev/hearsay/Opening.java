@@ -1,11 +1,11 @@
 package dev.hearsay;
-import dev.hearsay.node.feature.NodeLifecycle;
-import dev.hearsay.node.arrival.NodeArrival;
-import dev.hearsay.api.internal.BootstrapWaits;
-import dev.hearsay.api.Bootstrap;
 
+import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.internal.BootstrapWaits;
 import dev.hearsay.net.JvmExit;
+import dev.hearsay.node.arrival.NodeArrival;
+import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.text.Durations;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
@@ -36,7 +36,9 @@ final class Opening {
     /** The first member of a cluster often has no seeds. After a restart, only its cluster's calls tell it of the data. */
     private static void listenForCluster(Cluster cluster, Duration atMost) {
         NodeLifecycle lifecycle = cluster.feature(NodeLifecycle.class);
-        if (!lifecycle.hasSearched() && lifecycle.bootstrap() == Bootstrap.AUTO && !cluster.self().address().getAddress().isLoopbackAddress()) {
+        if (!lifecycle.hasSearched()
+                && lifecycle.bootstrap() == Bootstrap.AUTO
+                && !cluster.self().address().getAddress().isLoopbackAddress()) {
             Duration wait = cluster.feature(NodeArrival.class).waitForCalls(atMost);
             if (!wait.isZero()) {
                 new BootstrapWaits(wait, Duration.ZERO, "", false).applyTo(cluster);

@@ -1,5 +1,4 @@
 package dev.hearsay.agent;
-import dev.hearsay.node.arrival.NodeArrival;
 
 import dev.hearsay.HearsayException;
 import dev.hearsay.agent.access.HttpSecurity;
@@ -28,8 +27,8 @@ import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.internal.LeaveBudget;
+import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.condition.NodeConditions;
-import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.text.HostPort;
 import java.io.IOException;

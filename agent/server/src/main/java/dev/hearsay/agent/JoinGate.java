@@ -1,6 +1,4 @@
 package dev.hearsay.agent;
-import dev.hearsay.node.feature.Remembered;
-import java.net.InetAddress;
 
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
@@ -59,8 +57,10 @@ final class JoinGate {
     }
 
     /** Makes the gate of an agent. One that knows of no others is its own sole seed, because a cluster may know the agent. */
-    static JoinGate of(Cluster cluster, Bootstrap mode, boolean hasSeeds, Duration wait, BooleanSupplier certificateExpired) {
-        boolean expectsOthers = hasSeeds || cluster.feature(NodeLifecycle.class).remembered().expectsOthers();
+    static JoinGate of(
+            Cluster cluster, Bootstrap mode, boolean hasSeeds, Duration wait, BooleanSupplier certificateExpired) {
+        boolean expectsOthers =
+                hasSeeds || cluster.feature(NodeLifecycle.class).remembered().expectsOthers();
         Duration forCalls = cluster.feature(NodeArrival.class).waitForCalls(wait);
         return expectsOthers || forCalls.isZero() || mode == Bootstrap.ALWAYS || mode == Bootstrap.NEVER
                 ? new JoinGate(cluster, mode, expectsOthers, wait, certificateExpired)

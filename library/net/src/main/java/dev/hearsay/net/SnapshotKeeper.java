@@ -1,5 +1,4 @@
 package dev.hearsay.net;
-import java.util.function.BooleanSupplier;
 
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.core.Address;
@@ -56,7 +55,7 @@ final class SnapshotKeeper implements Remembered {
 
     private String self = "";
     private volatile boolean namesOthers;
-    private volatile BooleanSupplier hasArrived = () -> false;
+    private volatile @Nullable NodeLifecycle started;
     private boolean hasMetOthers;
     private long eventTime;
     private long queryTime;
@@ -144,7 +143,7 @@ final class SnapshotKeeper implements Remembered {
         }
         NodeLifecycle lifecycle = cluster.feature(NodeLifecycle.class);
         lifecycle.onSnapshot(this);
-        hasArrived = lifecycle::hasArrived;
+        started = lifecycle;
         if (namesOthers) {
             var unused = loop.schedule(() -> expire(cluster), config.reapFailedAfterNanos(), TimeUnit.NANOSECONDS);
             attempt(cluster, loop, config.reconnectIntervalNanos(), addresses(cluster), 0);
@@ -298,7 +297,8 @@ final class SnapshotKeeper implements Remembered {
 
     /** Closes the file. Completes when everything is on the disk. */
     CompletableFuture<Void> close() {
-        if (file != null && !namesOthers && hasArrived.getAsBoolean()) {
+        NodeLifecycle lifecycle = started;
+        if (file != null && !namesOthers && lifecycle != null && lifecycle.hasArrived()) {
             // So that the file of a member that was ready by itself differs from a new one.
             file.clocks(1, eventTime, queryTime);
         }

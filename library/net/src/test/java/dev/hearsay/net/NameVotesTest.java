@@ -1,6 +1,4 @@
 package dev.hearsay.net;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -17,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two processes with one name: over sockets. */
 @Tag("slow")
@@ -56,9 +56,13 @@ class NameVotesTest {
 
         Nodes.join(others.get(2), others.get(0));
         loser.closed().get(90, TimeUnit.SECONDS);
-        Await.until("all list the winner", () -> others.stream().allMatch(each -> each.member("n1")
-                .filter(listed -> listed.status().live() && listed.address().equals(winner.self().address()))
-                .isPresent()));
+        Await.until(
+                "all list the winner",
+                () -> others.stream()
+                        .allMatch(each -> each.member("n1")
+                                .filter(listed -> listed.status().live()
+                                        && listed.address().equals(winner.self().address()))
+                                .isPresent()));
         assertFalse(winner.closed().isDone());
     }
 

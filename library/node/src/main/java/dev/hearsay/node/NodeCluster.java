@@ -544,7 +544,8 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
                 if (event instanceof Event.NameConflict) {
                     // Links start on first use, and must know of the conflict before the second process connects.
                     var unused = links();
-                } else if (event instanceof Event.NameLost && features.get(NodeArrival.class).stopsWithoutName()) {
+                } else if (event instanceof Event.NameLost
+                        && features.get(NodeArrival.class).stopsWithoutName()) {
                     driver.command(() -> {
                         var unused = shutdown();
                     });

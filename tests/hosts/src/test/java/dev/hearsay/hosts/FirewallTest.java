@@ -3,7 +3,8 @@ package dev.hearsay.hosts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The default {@code reject} of nftables and iptables fails a dial with the same error as a closed port. */
 class FirewallTest {
@@ -24,8 +25,10 @@ class FirewallTest {
                 .strip();
     }
 
-    @Test
-    void membersBehindARejectingFirewallHaveNotEndedButKilledOnesHave() throws Exception {
+    /** By default, Linux rejects one packet a second, and drops the others. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1000})
+    void membersBehindARejectingFirewallHaveNotEndedButKilledOnesHave(int millisPerRejection) throws Exception {
         Installed.require("nft", "Debian: nftables");
         try (Network network = Network.create()) {
             Host a = network.host("a").plug("eth0", "lan", "10.1.0.1/24");
@@ -36,8 +39,7 @@ class FirewallTest {
             awaitGuards(first);
 
             for (Host other : List.of(b, c)) {
-                // Otherwise the kernel answers only some of the dials.
-                other.run("sysctl", "-qw", "net.ipv4.icmp_ratelimit=0");
+                other.run("sysctl", "-qw", "net.ipv4.icmp_ratelimit=" + millisPerRejection);
                 other.run(
                         "nft",
                         "table inet t { chain i { type filter hook input priority 0; ip saddr 10.1.0.1 reject; }; }");
@@ -45,16 +47,17 @@ class FirewallTest {
             first.awaitStatus("b", "failed");
             first.awaitStatus("c", "failed");
             assertEquals("504", statusOfAWrite(a));
+            assertEquals("504", statusOfAWrite(a), "a dials again while a write waits");
 
             b.run("nft", "flush ruleset");
             c.run("nft", "flush ruleset");
             first.awaitStatus("b", "alive");
             first.awaitStatus("c", "alive");
-            for (AgentOnHost other : others) {
-                other.process().close();
-            }
+            others.get(0).process().signal("STOP");
+            others.get(1).process().close();
             first.awaitStatus("b", "failed");
             first.awaitStatus("c", "failed");
+            others.get(0).process().close();
             first.await("a writes alone", () -> statusOfAWrite(a).startsWith("2"));
         }
     }

@@ -1,12 +1,12 @@
 package dev.hearsay.hosts;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import dev.hearsay.api.Codec;
-import dev.hearsay.api.Cluster;
-import dev.hearsay.Hearsay;
-import dev.hearsay.agent.AgentProcess;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.Hearsay;
+import dev.hearsay.agent.AgentProcess;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
 import org.junit.jupiter.api.Test;
 
 /** The first member of a cluster often has no seeds. Only its cluster's calls tell it that it is not the first any more. */
@@ -44,10 +44,11 @@ class SeedlessRestartTest {
             b.agent("-retry-join=10.1.0.1").awaitStatus("a", "alive");
             first.process().close();
 
-            ProcessOnHost second =
-                    a.start(AgentProcess.hearsay("agent", "-stop-with-parent", "-encrypt=" + Network.KEY, "-label=other"));
+            ProcessOnHost second = a.start(
+                    AgentProcess.hearsay("agent", "-stop-with-parent", "-encrypt=" + Network.KEY, "-label=other"));
             second.awaitLog("it is not ready, because");
-            assertFalse(new AgentOnHost(a, second).json("/v1/health").path("ready").asBoolean(true));
+            assertFalse(
+                    new AgentOnHost(a, second).json("/v1/health").path("ready").asBoolean(true));
         }
     }
 }

@@ -1,7 +1,4 @@
 package dev.hearsay.node.arrival;
-import dev.hearsay.node.runtime.Endpoints;
-import java.util.concurrent.TimeUnit;
-import java.time.Duration;
 
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.internal.BootstrapWaits;
@@ -14,8 +11,11 @@ import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.partition.NodePartitions;
 import dev.hearsay.node.request.Requests;
+import dev.hearsay.node.runtime.Endpoints;
 import dev.hearsay.node.state.NodeSharedState;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a {@link Search} while the member is arriving, and answers other newcomers. On the loop, unless stated otherwise. */
@@ -142,8 +142,10 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
      */
     public Duration waitForCalls(Duration atMost) {
         boolean mayBeCalled = !context.lifecycle().remembered().wasAlone()
-                && !Endpoints.toIp(context.loop().snapshot().self().address().ip()).isLoopbackAddress();
-        return Duration.ofNanos(mayBeCalled ? Math.min(BootstrapRule.QUIET_NANOS, TimeUnit.NANOSECONDS.convert(atMost)) : 0);
+                && !Endpoints.toIp(context.loop().snapshot().self().address().ip())
+                        .isLoopbackAddress();
+        return Duration.ofNanos(
+                mayBeCalled ? Math.min(BootstrapRule.QUIET_NANOS, TimeUnit.NANOSECONDS.convert(atMost)) : 0);
     }
 
     /** Leaves it to the caller to stop a member that has lost its name to another process. Any thread. */

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Gives each member its {@link Presence}, and dials members to find out more. On the loop, unless stated otherwise. */
 public final class NodePresence implements Feature, UnlistedMembers {
@@ -44,7 +45,10 @@ public final class NodePresence implements Feature, UnlistedMembers {
     private final Absences absences;
     private final Absentees absentees;
     private final CompleteLists lists;
-    private final Firewalls firewalls;
+
+    /** Null until a member misses pings. */
+    private @Nullable Firewalls firewalls;
+
     private final Briefings briefings;
     private final SplitWatch doubts;
     private final Map<String, Dials> dials = new TreeMap<>();
@@ -64,7 +68,6 @@ public final class NodePresence implements Feature, UnlistedMembers {
         this.absences = new Absences(margin);
         this.absentees = new Absentees(context, absences);
         this.lists = new CompleteLists(absences);
-        this.firewalls = new Firewalls(loop, absences, this::dialRefusingAgain);
         this.briefings = new Briefings(context, absentees, restarts);
         this.doubts = new SplitWatch(loop, absences, absentees, margin, () -> doubtSubscribers.forEach(Runnable::run));
         onPossibleSplit(briefings::onPossibleSplit);
@@ -170,7 +173,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
         current.lastAt = loop.nanoTime();
         Runnable refused = () -> {
             if (dials.get(name) == current) {
-                onRefused(name, current);
+                onRefused(name, address, current);
             }
         };
         if (isDropped(name)) {
@@ -179,20 +182,26 @@ public final class NodePresence implements Feature, UnlistedMembers {
             // This process would accept the connection, so the other one no longer listens.
             loop.execute(refused);
         } else {
-            context.links().probe(name, address, () -> firewalls.forget(name), refused);
+            context.links().probe(name, address, () -> forgetFirewall(name), refused);
         }
     }
 
-    private void onRefused(String name, Dials current) {
+    private void onRefused(String name, Address address, Dials current) {
         Member member = loop.member(name);
         current.refused = true;
         boolean live = member != null && member.claimed().live();
-        current.ended = !live && !firewalls.mayHide(name);
+        current.ended = !(firewalls != null && firewalls.mayHaveRefused(name, address)) && !live;
         if (live) {
             loop.turn((node, now, out) -> node.probe(name, now, out));
         }
         refusalSubscribers.forEach(subscriber -> subscriber.accept(name));
         tellEnded(name);
+    }
+
+    private void forgetFirewall(String name) {
+        if (firewalls != null) {
+            firewalls.forget(name);
+        }
     }
 
     private void dialRefusingAgain() {
@@ -322,9 +331,9 @@ public final class NodePresence implements Feature, UnlistedMembers {
         String name = change.member().name();
         if (change instanceof Event.MemberReaped || change.member().claimed() == MemberState.ALIVE) {
             dials.remove(name);
-            firewalls.forget(name);
+            forgetFirewall(name);
         } else if (change.member().claimed() == MemberState.LEFT) {
-            firewalls.forget(name);
+            forgetFirewall(name);
         } else {
             loop.command(() -> dialIfSilent(name));
         }
@@ -334,6 +343,9 @@ public final class NodePresence implements Feature, UnlistedMembers {
         Member member = loop.member(name);
         boolean silent =
                 member != null && (member.claimed() == MemberState.SUSPECT || member.claimed() == MemberState.DEAD);
+        if (firewalls == null) {
+            firewalls = new Firewalls(context, absences, this::dialRefusingAgain);
+        }
         if (silent && of(name) != Presence.ENDED && (firewalls.onSilent(name) || refuses(name))) {
             dial(name, 0);
         }

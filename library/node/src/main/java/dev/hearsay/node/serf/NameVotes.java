@@ -1,5 +1,4 @@
 package dev.hearsay.node.serf;
-import java.util.Collections;
 
 import dev.hearsay.api.QueryListener;
 import dev.hearsay.api.QueryResult;
@@ -17,6 +16,7 @@ import dev.hearsay.wire.ConflictMessages;
 import dev.hearsay.wire.WireException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;

@@ -1,5 +1,4 @@
 package dev.hearsay.node.service;
-import java.util.ArrayList;
 
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.service.CheckState;
@@ -21,6 +20,7 @@ import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Trailer;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -218,7 +218,8 @@ public final class Catalog {
         List<ServiceFact> facts = new ArrayList<>(List.of(new ServiceFact(null, shared.subList(1, shared.size()))));
         for (ServiceInstance each : provider.instances.values()) {
             facts.add(new ServiceFact(
-                    each.service(), each.checks().subList(shared.size(), each.checks().size())));
+                    each.service(),
+                    each.checks().subList(shared.size(), each.checks().size())));
         }
         return new LastKnown(provider.process, facts);
     }

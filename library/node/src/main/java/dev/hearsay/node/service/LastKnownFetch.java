@@ -1,9 +1,9 @@
 package dev.hearsay.node.service;
-import dev.hearsay.api.Cluster;
 
-import static dev.hearsay.wire.binary.Width.U16;
 import static dev.hearsay.wire.binary.Width.I32;
+import static dev.hearsay.wire.binary.Width.U16;
 
+import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.RequestType;
@@ -73,7 +73,8 @@ final class LastKnownFetch {
             String source = others.get(Math.floorMod(rounds++, others.size())).name();
             for (String name : missing) {
                 context.whenDone(context.request(source, REQUEST, name), (reply, failure) -> {
-                    Catalog.LastKnown known = failure == null ? BinaryReader.readOrNull(reply, LastKnownFetch::read) : null;
+                    Catalog.LastKnown known =
+                            failure == null ? BinaryReader.readOrNull(reply, LastKnownFetch::read) : null;
                     if (known != null) {
                         catalog.adopt(name, known);
                         onLearned.run();
@@ -88,7 +89,10 @@ final class LastKnownFetch {
         BinaryWriter out = new BinaryWriter();
         if (known != null) {
             out.i64(known.process());
-            out.list(U16, known.facts(), fact -> out.text(fact.id()).bytes(I32, fact.encode().toArray()));
+            out.list(
+                    U16,
+                    known.facts(),
+                    fact -> out.text(fact.id()).bytes(I32, fact.encode().toArray()));
         }
         return out.toArray();
     }

@@ -305,7 +305,9 @@ public final class NodeServices implements Services, HandsOver {
     @Override
     public void examine(Checkup checkup) {
         LoopbackChecks.examine(context.members(), this, checkup);
-        if (preference.current() != null && context.lifecycle().reads().isOpen() && awaited().isEmpty()) {
+        if (preference.current() != null
+                && context.lifecycle().reads().isOpen()
+                && awaited().isEmpty()) {
             ZoneChecks.examine(context.members().self(), this, checkup);
         }
     }

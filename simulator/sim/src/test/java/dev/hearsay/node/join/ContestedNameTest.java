@@ -1,22 +1,19 @@
 package dev.hearsay.node.join;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.List;
-import dev.hearsay.api.ClusterMember.Status;
-import dev.hearsay.api.ClusterMember;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static java.time.Duration.ofMillis;
 
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ContestedNameTest {
     private static final RequestType<String, String> WHO = RequestType.of("who", Codec.TEXT, Codec.TEXT);
@@ -24,7 +21,8 @@ class ContestedNameTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void duplicateThatHasEndedDoesNotInheritTheName(boolean holderLeaves) {
-        SimulatedClusters pool = SimulatedClusters.of(5).seed(1).seeds(0, 2).start().run(ofSeconds(70));
+        SimulatedClusters pool =
+                SimulatedClusters.of(5).seed(1).seeds(0, 2).start().run(ofSeconds(70));
         pool.await(pool.terminate(4), ofSeconds(40));
         var own = pool.cluster(1).self().address();
         pool.run(ofSeconds(5)).restartAs(4, 1).seeds(Seeds.of("n2"));

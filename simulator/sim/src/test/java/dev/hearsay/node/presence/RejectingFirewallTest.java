@@ -80,13 +80,11 @@ class RejectingFirewallTest {
         assertTrue(pool.await(pool.cluster(0).shutdown(), MINUTE).lostData());
     }
 
-    /** Linux limits the rate of its rejections, so most dials get no answer at all. */
     @Test
-    void lateRejectionIsNoEnd() {
+    void crashBeyondASplitIsAnEndAfterIt() {
         start(3, 1);
-        pool.isolate(0).run(MINUTE);
-        reject(1, 3);
-        assertFalse(isGone(1));
+        pool.isolate(0).run(MINUTE).crash(1).crash(2).heal();
+        assertTrue(isGone(1));
     }
 
     @Test

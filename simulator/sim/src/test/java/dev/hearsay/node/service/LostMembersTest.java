@@ -1,8 +1,4 @@
 package dev.hearsay.node.service;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static java.util.concurrent.CompletableFuture.completedFuture;
-import dev.hearsay.api.message.RequestType;
-import dev.hearsay.node.request.Requests;
 
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
@@ -243,7 +239,9 @@ class LostMembersTest {
         start(2, 2);
         lose(Loss.KILLED).run(ofHours(2)).crash(0);
         restartBeside(0, 1);
-        assertEquals(pool.cluster(1).feature(NodeServices.class).namesWithFailed(), caller.feature(NodeServices.class).namesWithFailed());
+        assertEquals(
+                pool.cluster(1).feature(NodeServices.class).namesWithFailed(),
+                caller.feature(NodeServices.class).namesWithFailed());
         assertEquals("split_suspected", conditions());
     }
 
