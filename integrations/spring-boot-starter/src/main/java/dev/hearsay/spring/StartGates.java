@@ -42,7 +42,8 @@ final class StartGates extends LifecycleStep
 
     void hold(Cluster cluster) {
         try {
-            members.add(cluster.feature(DeferredJoin.class).deferServing(starting, REMEDY));
+            members.add(cluster.feature(DeferredJoin.class)
+                    .deferServing(() -> Thread.currentThread().equals(starting), REMEDY));
         } catch (UnsupportedOperationException | IllegalStateException noLifecycle) {
             // The application's own bean hides it.
         }

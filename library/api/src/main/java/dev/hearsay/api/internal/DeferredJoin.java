@@ -17,10 +17,10 @@ public interface DeferredJoin {
     /**
      * Keeps requests, partitions, entities and jobs from the application until the gates are opened.
      *
-     * @param builder the thread that builds the application. Its calls to the member's own handlers are refused until the first gate opens
+     * @param isBuilder tells whether the calling thread builds the application. Its calls to the member's own handlers are refused until the first gate opens
      * @param remedy a sentence for that refusal and the log
      */
-    Gates deferServing(Thread builder, String remedy);
+    Gates deferServing(BooleanSupplier isBuilder, String remedy);
 
     /**
      * Sets what begins a check of the application's readiness after an entity's load or handler has failed. It must not

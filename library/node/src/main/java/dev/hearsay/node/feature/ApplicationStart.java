@@ -4,7 +4,7 @@ import dev.hearsay.api.internal.DeferredJoin;
 import dev.hearsay.api.internal.HearsayStateException;
 import dev.hearsay.api.internal.Verdict;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.function.BooleanSupplier;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -28,16 +28,16 @@ final class ApplicationStart implements DeferredJoin.Gates {
     private final Runnable onChange;
 
     /** Is forgotten at once, because the thread's next call may come before the loop has opened the gate. */
-    private volatile @Nullable Thread builder;
+    private volatile BooleanSupplier isBuilder;
 
     /** Both change on the loop, in the same task as {@link #onChange}. */
     private volatile boolean built;
 
     private volatile boolean ended;
 
-    ApplicationStart(FeatureContext context, Thread builder, String remedy, Runnable onChange) {
+    ApplicationStart(FeatureContext context, BooleanSupplier isBuilder, String remedy, Runnable onChange) {
         this.context = context;
-        this.builder = builder;
+        this.isBuilder = isBuilder;
         this.remedy = remedy;
         this.onChange = onChange;
     }
@@ -51,7 +51,7 @@ final class ApplicationStart implements DeferredJoin.Gates {
     }
 
     boolean isBuiltByCaller() {
-        return Thread.currentThread().equals(builder);
+        return isBuilder.getAsBoolean();
     }
 
     IllegalStateException refusal(String call) {
@@ -70,7 +70,7 @@ final class ApplicationStart implements DeferredJoin.Gates {
     }
 
     private void open(boolean all) {
-        builder = null;
+        isBuilder = () -> false;
         context.loop().command(() -> {
             built = true;
             ended |= all;

@@ -181,8 +181,8 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     }
 
     @Override
-    public Gates deferServing(Thread builder, String remedy) {
-        return serving.beginStart(builder, remedy);
+    public Gates deferServing(BooleanSupplier isBuilder, String remedy) {
+        return serving.beginStart(isBuilder, remedy);
     }
 
     // ---- a join that a framework has deferred

@@ -81,8 +81,8 @@ public final class Serving {
 
     // ---- the start
 
-    Gates beginStart(Thread builder, String remedy) {
-        ApplicationStart start = new ApplicationStart(context, builder, remedy, () -> {
+    Gates beginStart(BooleanSupplier isBuilder, String remedy) {
+        ApplicationStart start = new ApplicationStart(context, isBuilder, remedy, () -> {
             starts.removeIf(ApplicationStart::hasEnded);
             onChange();
         });

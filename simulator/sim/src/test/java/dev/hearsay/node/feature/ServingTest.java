@@ -54,7 +54,7 @@ class ServingTest {
 
     /** Begins a start whose builder is not the test's thread. */
     private static Gates beginStart(Cluster member) {
-        return member.feature(DeferredJoin.class).deferServing(new Thread(() -> {}), "");
+        return member.feature(DeferredJoin.class).deferServing(() -> false, "");
     }
 
     private String run(Cluster member) {
@@ -268,7 +268,7 @@ class ServingTest {
             try (SimulatedClusters clusters = together(nodes)) {
                 clusters.clusters().stream().skip(1).forEach(finished -> prepare(OwnCall.ENTITY, finished));
                 Cluster member = clusters.cluster(0);
-                Gates start = member.feature(DeferredJoin.class).deferServing(Thread.currentThread(), "Call later");
+                Gates start = member.feature(DeferredJoin.class).deferServing(() -> true, "Call later");
                 Runnable ask = prepare(call, member);
 
                 String message =
@@ -288,7 +288,7 @@ class ServingTest {
         Cluster other = clusters.cluster(1);
         host(other, Keyed.ENTITIES, "bid");
         other.onRequest(WHO, request -> run(other));
-        member.feature(DeferredJoin.class).deferServing(Thread.currentThread(), "");
+        member.feature(DeferredJoin.class).deferServing(() -> true, "");
         host(member, Keyed.ENTITIES, "lot");
 
         assertEquals("n1", clusters.await(sender(member, Keyed.ENTITIES, "bid").apply("key"), ofSeconds(3)));
