@@ -69,7 +69,7 @@ final class SeedResolver {
     }
 
     /** A name in {@code .invalid} never exists, whatever DNS does (RFC 6761). */
-    private static Seed.Unresolved unresolved(DnsLookup lookup, Seed seed, String answer) {
+    private static RuntimeException unresolved(DnsLookup lookup, Seed seed, String answer) {
         return lookup.failure()
                 .filter(failure -> !seed.host().matches("(?i).*\\.invalid\\.?"))
                 .map(failure -> Seed.Unresolved.lookupFailed(seed, failure))

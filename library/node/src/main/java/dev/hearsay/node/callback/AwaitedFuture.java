@@ -43,7 +43,7 @@ public abstract class AwaitedFuture<T> extends CompletableFuture<T> {
         if (closable == null) {
             return made;
         }
-        AwaitedFuture<U> next = made instanceof AwaitedFuture<U> awaited ? awaited : new Chained<>();
+        AwaitedFuture<U> next = made instanceof AwaitedFuture<U> awaited ? awaited : Chained.make();
         var unused = next.whenComplete((value, failure) -> next.abandonSource());
         next.source = closable;
         return next;
@@ -130,6 +130,10 @@ public abstract class AwaitedFuture<T> extends CompletableFuture<T> {
 
     /** Waits as a plain future does. */
     private static final class Chained<T> extends AwaitedFuture<T> {
+        static <T> AwaitedFuture<T> make() {
+            return new Chained<>();
+        }
+
         @Override
         protected T await() throws InterruptedException, ExecutionException {
             return result();

@@ -3,6 +3,7 @@ package dev.hearsay.node.feature;
 import dev.hearsay.api.internal.DeferredJoin;
 import dev.hearsay.api.internal.HearsayStateException;
 import dev.hearsay.api.internal.Verdict;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.LoggerFactory;
@@ -35,11 +36,30 @@ final class ApplicationStart implements DeferredJoin.Gates {
 
     private volatile boolean ended;
 
-    ApplicationStart(FeatureContext context, BooleanSupplier isBuilder, String remedy, Runnable onChange) {
+    private ApplicationStart(FeatureContext context, BooleanSupplier isBuilder, String remedy, Runnable onChange) {
         this.context = context;
         this.isBuilder = isBuilder;
         this.remedy = remedy;
         this.onChange = onChange;
+    }
+
+    /** Begins a start, which is in the list until it ends. The action runs on the loop after each step. */
+    static DeferredJoin.Gates begin(
+            FeatureContext context,
+            List<ApplicationStart> starts,
+            BooleanSupplier isBuilder,
+            String remedy,
+            Runnable onChange) {
+        ApplicationStart start = new ApplicationStart(context, isBuilder, remedy, () -> {
+            starts.removeIf(ApplicationStart::hasEnded);
+            onChange.run();
+        });
+        starts.add(start);
+        context.loop().command(() -> {
+            onChange.run();
+            start.remindAfter(FIRST_REMINDER_NANOS);
+        });
+        return start;
     }
 
     boolean isBuilt() {
@@ -79,10 +99,6 @@ final class ApplicationStart implements DeferredJoin.Gates {
     }
 
     /** On the loop: logs what is held, at doubling intervals. */
-    void remind() {
-        remindAfter(FIRST_REMINDER_NANOS);
-    }
-
     private void remindAfter(long nanos) {
         context.loop()
                 .schedule(

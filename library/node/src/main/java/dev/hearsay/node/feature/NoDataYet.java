@@ -1,5 +1,6 @@
 package dev.hearsay.node.feature;
 
+import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.api.internal.HearsayStateException;
 import dev.hearsay.api.internal.Verdict;
 
@@ -16,6 +17,12 @@ public class NoDataYet extends HearsayStateException {
                 Verdict.NOT_NOW,
                 "member '" + member + "' does not have its cluster's data yet: " + reason
                         + ". Wait for ready(), or try again");
+    }
+
+    /** Returns the failure of an addition that has counted, but cannot be answered. */
+    public static RuntimeException withoutTotal() {
+        return new UnconfirmedWriteException(
+                "this member does not have its cluster's data yet, and so cannot tell the total", false);
     }
 
     static IllegalStateException stopped(String member) {

@@ -82,16 +82,7 @@ public final class Serving {
     // ---- the start
 
     Gates beginStart(BooleanSupplier isBuilder, String remedy) {
-        ApplicationStart start = new ApplicationStart(context, isBuilder, remedy, () -> {
-            starts.removeIf(ApplicationStart::hasEnded);
-            onChange();
-        });
-        starts.add(start);
-        context.loop().command(() -> {
-            onChange();
-            start.remind();
-        });
-        return start;
+        return ApplicationStart.begin(context, starts, isBuilder, remedy, this::onChange);
     }
 
     /** Returns the condition, to be tested on the loop, on which a job or leader may run. */

@@ -9,7 +9,6 @@ import dev.hearsay.api.Propagation;
 import dev.hearsay.api.State;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
-import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.api.internal.LocalState;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
@@ -27,6 +26,7 @@ import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.NoDataYet;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.HeapBudget;
@@ -500,8 +500,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
                 context.loop().nanoTime() + Confirmation.SECOND_COPY.timeout().toNanos();
         Runnable giveUp = () -> {
             if (!isReadable()) {
-                String reason = "this member does not have its cluster's data yet, and so cannot tell the total";
-                context.promises().fail(result, new UnconfirmedWriteException(reason, false));
+                context.promises().fail(result, NoDataYet.withoutTotal());
             }
         };
         context.whenDone(write, (done, failure) -> {
