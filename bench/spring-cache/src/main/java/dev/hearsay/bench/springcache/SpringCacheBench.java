@@ -77,9 +77,9 @@ public final class SpringCacheBench {
         int price;
     }
 
-    /** Arguments: evictions in each of ten rounds (3000). */
+    /** Arguments: evictions in each of ten rounds (5000). */
     public static void main(String[] args) throws IOException, InterruptedException {
-        int samples = args.length > 0 ? Integer.parseInt(args[0]) : 3000;
+        int samples = args.length > 0 ? Integer.parseInt(args[0]) : 5000;
         int redisPort = freePort();
         Process server = new ProcessBuilder(
                         "redis-server", "--bind", "127.0.0.1", "--port", "" + redisPort, "--save", "")
