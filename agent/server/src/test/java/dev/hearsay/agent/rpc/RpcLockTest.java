@@ -49,6 +49,16 @@ class RpcLockTest {
     }
 
     @Test
+    void aPollThatRunsOutKeepsTheRequest() throws Exception {
+        try (RpcLock lock = acquire(false)) {
+            for (int seq = 1; seq <= 2; seq++) {
+                lock.poll(seq, client);
+                assertEquals("waiting", states.take());
+            }
+        }
+    }
+
+    @Test
     void aWaiterLearnsWhyTheVotersCannotGrant() throws Exception {
         try (RpcLock lock = acquire(false)) {
             String problem = String.valueOf(lock.problem().get("Problem"));
