@@ -50,7 +50,7 @@ class LabPageTest {
 
     @AfterEach
     void nothingWentWrong() {
-        browser.noErrors();
+        browser.size(1280, 900).noErrors();
     }
 
     @ParameterizedTest
@@ -422,7 +422,6 @@ class LabPageTest {
         browser.fits().picture("lab-faults-" + width);
         Object below =
                 browser.run("return document.querySelector('#heal').getBoundingClientRect().bottom - innerHeight");
-        browser.size(1280, 900);
         assertTrue(((Number) below).doubleValue() <= 0, below + " px below the window");
     }
 
