@@ -29,6 +29,7 @@ final class DialedPath extends Path {
     private long dialedAt;
     private long movingSince;
     private String directFailure = "";
+    private boolean turnedAway;
     private Runnable cancelTimer = () -> {};
 
     private DialedPath(Links links, Link link, Address address) {
@@ -160,6 +161,7 @@ final class DialedPath extends Path {
         } else if (leg == direct) {
             direct = null;
             directFailure = reason;
+            turnedAway = leg.accepted;
             onAttemptFailed();
         } else {
             relayed = null;
@@ -171,7 +173,7 @@ final class DialedPath extends Path {
     private void onAttemptFailed() {
         if (hasNoLeg() && !dialThroughRelay()) {
             links.paths.search(link);
-            if (needsRelay() && links.paths.isSearching(link.member())) {
+            if (!turnedAway && needsRelay() && links.paths.isSearching(link.member())) {
                 links.paths.await(this);
             } else {
                 listener.onClosed(directFailure);

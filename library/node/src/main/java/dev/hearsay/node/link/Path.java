@@ -26,6 +26,9 @@ class Path implements Connection {
 
     /** A connection, and the path that hears of it. */
     static final class Leg implements Listener {
+        /** Whether the member's machine has accepted the dial, so that a failure is the member's own answer. */
+        boolean accepted;
+
         /** Names the move to this leg: a number, a space and the path's id. */
         String move = "";
 
@@ -41,6 +44,11 @@ class Path implements Connection {
         void send(byte type, String text) {
             byte[] content = text.getBytes(UTF_8);
             connection.write(new byte[] {type}, content, 0, content.length);
+        }
+
+        @Override
+        public void onAccepted() {
+            accepted = true;
         }
 
         @Override
