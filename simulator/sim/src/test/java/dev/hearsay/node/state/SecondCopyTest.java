@@ -103,26 +103,12 @@ class SecondCopyTest {
                         "one is killed, and one is silent",
                         3,
                         pool -> pool.crash(1).powerOff(2).run(ofMinutes(1)),
-                        false),
+                        true),
+                loss("one is silent, and the other leaves", 3, pool -> leave(pool.powerOff(2)), true),
                 loss(
-                        "one is cut off, and then the other leaves",
+                        "one leaves, and the other is silent",
                         3,
-                        pool -> leave(pool.isolate(2).run(ofMinutes(20))),
-                        false),
-                loss(
-                        "one leaves, and returns beyond a cut",
-                        3,
-                        pool -> leave(pool).isolate(0).restart(1),
-                        false),
-                loss(
-                        "one is killed, and returns beyond a cut",
-                        3,
-                        pool -> pool.crash(1).run(ofMinutes(1)).isolate(0).restart(1),
-                        false),
-                loss(
-                        "the third left long ago",
-                        3,
-                        pool -> leave(pool).run(ofMinutes(11)).powerOff(2),
+                        pool -> leave(pool).powerOff(2),
                         true),
                 loss("the partner is killed", 2, pool -> pool.crash(1), true),
                 loss("the partner is silent", 2, pool -> pool.powerOff(1), true),
@@ -181,8 +167,7 @@ class SecondCopyTest {
         start(members(3));
         pool.powerOff(1).powerOff(2).run(ofMinutes(1));
         CompletableFuture<Void> write = map(at(0)).put("k", "v");
-        List.of("n1", "n2")
-                .forEach(name -> pool.cluster(0).forceLeave(name, false).join());
+        var unused = pool.cluster(0).forceLeave("n1", false);
         pool.await(write, ofSeconds(1));
     }
 

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -31,17 +31,17 @@ public final class Confirmers {
     final long digest;
 
     private final ClusterMember self;
-    private final BooleanSupplier missesMembers;
+    private final IntSupplier silentMembers;
     private @Nullable Set<String> farFirst;
     private @Nullable Set<String> regionFirst;
 
     /**
      * @param members ordered by name
-     * @param missesMembers answers {@link #mayBeCutOff}
+     * @param silentMembers counts the members that miss pings, and are not known to have ended
      */
-    Confirmers(ClusterMember self, List<ClusterMember> members, BooleanSupplier missesMembers) {
+    Confirmers(ClusterMember self, List<ClusterMember> members, IntSupplier silentMembers) {
         this.self = self;
-        this.missesMembers = missesMembers;
+        this.silentMembers = silentMembers;
         source = members;
         long hash = Fnv.START;
         for (ClusterMember member : members) {
@@ -96,7 +96,8 @@ public final class Confirmers {
      * survivor of a pair goes on, or the loss of either machine would stop all writes.
      */
     boolean mayBeCutOff() {
-        return missesMembers.getAsBoolean();
+        int silent = silentMembers.getAsInt();
+        return silent > 1 || (silent == 1 && live.stream().anyMatch(name -> !name.equals(self.name())));
     }
 
     public static boolean sharesState(ClusterMember member) {

@@ -3,13 +3,11 @@ package dev.hearsay.node.state.confirm;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.message.RequestType;
-import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.Onward;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.presence.NodePresence;
-import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.state.store.StateStore;
 import dev.hearsay.node.state.transfer.LocalReplica;
 import java.time.Duration;
@@ -22,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 final class EntryExchange {
     static final RequestType<byte[], byte[]> REQUEST =
             RequestType.of("hearsay.confirm").withTimeout(Duration.ofSeconds(10));
-
-    /** A third member that has ended this recently may be restarting, and return beyond a cut. A guess. */
-    private static final long RETURN_NANOS = 600_000_000_000L;
 
     private static final int MAX_DIALS = 8;
     private static final long DIAL_PAUSE_NANOS = 1_000_000_000;
@@ -45,29 +40,17 @@ final class EntryExchange {
     Confirmers confirmers() {
         List<ClusterMember> members = context.members().all();
         if (confirmers == null || !confirmers.isFrom(members)) {
-            confirmers = new Confirmers(context.members().self(), members, this::missesMembers);
+            confirmers = new Confirmers(context.members().self(), members, this::silentMembers);
         }
         return confirmers;
     }
 
-    /** Returns whether a member other than the partner of a pair misses pings and may still run. The dials find those that have ended. */
-    private boolean missesMembers() {
+    /** Returns how many members miss pings and may still run. The dials find those that have ended. */
+    private int silentMembers() {
         NodePresence presence = context.feature(NodePresence.class);
         List<String> silent = presence.absentees();
         silent.stream().limit(MAX_DIALS).forEach(name -> presence.dial(name, DIAL_PAUSE_NANOS));
-        return silent.size() > 1 || (silent.size() == 1 && !wasPairWith(silent.get(0), presence));
-    }
-
-    /** Returns whether this member and the silent one had been by themselves for a while when that one failed. */
-    private boolean wasPairWith(String silent, NodePresence presence) {
-        Member partner = context.loop().member(silent);
-        long failedAt = partner != null
-                ? partner.since()
-                : context.loop().nanoTime() - presence.silenceOf(silent).toNanos();
-        return context.loop().snapshot().members().stream()
-                .filter(each -> !each.name().equals(silent) && !each.name().equals(context.name()))
-                .filter(each -> each.claimed().live() || failedAt - each.since() < RETURN_NANOS)
-                .noneMatch(each -> Confirmers.sharesState(ApiConversion.toApi(each)));
+        return silent.size();
     }
 
     /** Sends a request to its member or to a forwarder, and reports the reply in a later turn. */
