@@ -144,6 +144,9 @@ class SoleSeedTest {
 
     @Test
     void aCallerWithAWrongKeyDoesNotHoldASeedWhoseSnapshotNamesNobody() {
+        Cluster first = start(seed(Keeps.STATE_AND_SNAPSHOT));
+        Await.until("it is ready alone", MINUTE, gate(first)::isOpen);
+        stop(first, Stop.ANNOUNCED_RESTART);
         start(member("wrong").encrypt(OTHER_KEY).bootstrap(Bootstrap.MAJORITY)).seeds(Seeds.of("127.0.0.1:" + port));
         for (Stop stop : List.of(Stop.CRASH, Stop.LEAVE, Stop.CRASH)) {
             Cluster seed = start(seed(Keeps.STATE_AND_SNAPSHOT));
@@ -163,6 +166,20 @@ class SoleSeedTest {
         JoinGate gate = gate(start(seed(Keeps.STATE_AND_SNAPSHOT).encrypt(OTHER_KEY)));
         Await.until("it has decided", MINUTE, () -> gate.isOpen() || gate.isShutOut());
         assertFalse(gate.completesStart(true));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Stop.class)
+    void aWrongKeyStopsTheRolloutOfASeedWhoseFolderWasEmptied(Stop stop) {
+        start(member("cluster").encrypt(OTHER_KEY).bootstrap(Bootstrap.MAJORITY))
+                .seeds(Seeds.of("127.0.0.1:" + port));
+        for (int attempt = 0; attempt < 2; attempt++) {
+            Cluster seed = start(seed(Keeps.STATE_AND_SNAPSHOT));
+            JoinGate gate = gate(seed);
+            Await.until("it has decided", MINUTE, () -> gate.isOpen() || gate.isShutOut());
+            assertFalse(gate.completesStart(true));
+            stop(seed, stop);
+        }
     }
 
     @Test

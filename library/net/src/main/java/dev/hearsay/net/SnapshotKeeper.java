@@ -277,8 +277,17 @@ final class SnapshotKeeper implements Remembered {
         }
     }
 
+    /** Writes a clock, so that the file of a member that was ready by itself differs from a new one. */
+    private void noteIfReady() {
+        NodeLifecycle lifecycle = started;
+        if (file != null && !namesOthers && lifecycle != null && lifecycle.hasArrived()) {
+            file.clocks(1, eventTime, queryTime);
+        }
+    }
+
     /** Records that the node leaves. */
     void leave() {
+        noteIfReady();
         if (file != null) {
             file.leave();
         }
@@ -297,11 +306,7 @@ final class SnapshotKeeper implements Remembered {
 
     /** Closes the file. Completes when everything is on the disk. */
     CompletableFuture<Void> close() {
-        NodeLifecycle lifecycle = started;
-        if (file != null && !namesOthers && lifecycle != null && lifecycle.hasArrived()) {
-            // So that the file of a member that was ready by itself differs from a new one.
-            file.clocks(1, eventTime, queryTime);
-        }
+        noteIfReady();
         return file == null ? CompletableFuture.completedFuture(null) : file.close();
     }
 }

@@ -173,7 +173,8 @@ final class SnapshotReader {
                 leftOthers |= !alive.isEmpty() || !failed.isEmpty();
                 failed.clear();
                 alive.clear();
-                clock = 0;
+                // A clock without members shows that the node was ready alone, which a leave does not change.
+                clock = leftOthers ? 0 : Math.min(clock, 1);
                 eventClock = 0;
                 queryClock = 0;
             }

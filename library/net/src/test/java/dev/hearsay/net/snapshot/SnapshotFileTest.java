@@ -146,7 +146,7 @@ class SnapshotFileTest {
         Await.until("the leave is in the file", () -> text().endsWith("leave\n"));
         end(snapshot);
         assertEquals("alive: a 10.0.0.1:7946\nleave\n", text());
-        assertEquals(SnapshotContent.NOTHING, reopened(false));
+        assertEquals(new SnapshotContent(List.of(), Map.of(), true, 0, 0, 0, 0, false), reopened(false));
         assertEquals(List.of(new Known("a", A)), reopened(true).alive());
     }
 
