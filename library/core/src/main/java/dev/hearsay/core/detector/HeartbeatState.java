@@ -18,6 +18,9 @@ final class HeartbeatState {
     /** The claim that was seen last, to detect changes. */
     private Claim claim;
 
+    /** A damped member is not judged, but its counter is passed on. Otherwise those that list it again would not hear it. */
+    boolean damped;
+
     private long key;
     private boolean heard;
     private int counter;

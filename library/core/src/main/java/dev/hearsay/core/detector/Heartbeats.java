@@ -55,7 +55,7 @@ public final class Heartbeats {
     private final Counters counters;
     private @Nullable HeartbeatRate rate;
 
-    /** All live members but this node, by name: never more than the table has. */
+    /** All live and damped members but this node, by name: never more than the table has. */
     private final Map<String, HeartbeatState> states = new HashMap<>();
 
     /** The same states, by {@link HeartbeatState#key}. */
@@ -108,7 +108,7 @@ public final class Heartbeats {
     /** Returns whether the member is judged here, so that it need not be probed. */
     public boolean judges(Member member) {
         HeartbeatState state = states.get(member.name());
-        return state != null && state.arrivals() != null;
+        return state != null && state.arrivals() != null && !state.damped;
     }
 
     /**
@@ -121,6 +121,7 @@ public final class Heartbeats {
         Member known = table.find(member);
         if (state == null
                 || arrivals == null
+                || state.damped
                 || known == null
                 || !known.claimed().live()) {
             return OptionalDouble.empty();
@@ -172,9 +173,9 @@ public final class Heartbeats {
     /** Updates the states for members that have come, changed or gone. */
     private void lookAtMembers(long now) {
         participants = 0;
-        for (int i = 0; i < table.live(); i++) {
+        for (int i = 0; i < table.size(); i++) {
             Member member = table.at(i);
-            if (node.isSelf(member)) {
+            if (node.isSelf(member) || !member.claimed().live()) {
                 continue;
             }
             HeartbeatState state = states.get(member.name());
@@ -189,7 +190,8 @@ public final class Heartbeats {
                 byKey.put(state.key(), state);
             }
             state.seen(ticks);
-            participants += state.arrivals() == null ? 0 : 1;
+            state.damped = !member.state().live();
+            participants += state.arrivals() == null || state.damped ? 0 : 1;
         }
         forgetTheGone();
     }
@@ -229,7 +231,7 @@ public final class Heartbeats {
             HeartbeatState state = turns.get(i);
             PhiAccrual arrivals = state.arrivals();
             long silence = now - state.last();
-            if (arrivals == null || silence / slowness < rate().limit(arrivals) || restarts(state, now)) {
+            if (arrivals == null || state.damped || silence / slowness < rate().limit(arrivals) || restarts(state, now)) {
                 continue;
             }
             if (state.accused()) {
