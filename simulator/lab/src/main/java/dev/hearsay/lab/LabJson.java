@@ -136,7 +136,7 @@ final class LabJson {
             at++;
         }
         try {
-            return Double.parseDouble(text.substring(from, at));
+            return Decimals.parse(text.substring(from, at));
         } catch (NumberFormatException e) {
             at = from;
             throw wrong("a value");

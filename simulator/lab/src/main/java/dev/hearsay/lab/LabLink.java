@@ -140,7 +140,7 @@ final class LabLink {
 
     private static double number(String what, String text) {
         try {
-            return Double.parseDouble(text);
+            return Decimals.parse(text);
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException(what + " '" + LabJson.shortened(text) + "': must be a number");
         }

@@ -80,7 +80,7 @@ record LabSettings(Protocol protocol, Map<String, Double> values) {
             value = number;
         } else if (said instanceof String text && text.length() <= 20) {
             try {
-                value = Double.parseDouble(text);
+                value = Decimals.parse(text);
             } catch (NumberFormatException e) {
                 // Reported below, like a number out of range.
             }
