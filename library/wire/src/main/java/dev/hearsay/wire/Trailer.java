@@ -54,6 +54,9 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
     /** The member is not ready, or its application accepts no traffic. Unlike the other flags, this one comes and goes. */
     public static final int NOT_SERVING = 8;
 
+    /** A shutdown flag beside {@link #LOST_DATA}: the loss may include messages, or the record of where its topics end. */
+    public static final int LOST_MESSAGES = 16;
+
     private static final int MAGIC = 'H' << 8 | 'S';
     private static final int HEADER = 4;
     private static final int VERSION = 1;

@@ -231,7 +231,10 @@ public final class Heartbeats {
             HeartbeatState state = turns.get(i);
             PhiAccrual arrivals = state.arrivals();
             long silence = now - state.last();
-            if (arrivals == null || state.damped || silence / slowness < rate().limit(arrivals) || restarts(state, now)) {
+            if (arrivals == null
+                    || state.damped
+                    || silence / slowness < rate().limit(arrivals)
+                    || restarts(state, now)) {
                 continue;
             }
             if (state.accused()) {

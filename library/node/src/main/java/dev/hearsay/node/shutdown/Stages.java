@@ -186,7 +186,9 @@ final class Stages {
         Succession outcome = Succession.atEnd(requireNonNull(handoff).evidence());
         context.feature(Losses.class).conclude(outcome, sequence::lost);
         if (outcome == Succession.LOST) {
-            announce(Trailer.LOST_DATA);
+            boolean onlyPartitions = sequence.lost(Loss.PARTITION_STATES) > 0
+                    && Stream.of(Loss.MESSAGES, Loss.WRITES, Loss.ENTRIES).allMatch(kind -> sequence.lost(kind) == 0);
+            announce(Trailer.LOST_DATA | (onlyPartitions ? 0 : Trailer.LOST_MESSAGES));
         }
         return List.of();
     }

@@ -84,7 +84,7 @@ final class Publishers {
         Presence announced = presence.listed(listed.name());
         return (announced == Presence.ENDED || announced == Presence.RESTARTING)
                 && !publisher.silent
-                && (Trailer.shutdown(listed.meta()) & Trailer.LOST_DATA) == 0;
+                && (Trailer.shutdown(listed.meta()) & Trailer.LOST_MESSAGES) == 0;
     }
 
     /** Looks for evidence that silent publishers have ended. */
