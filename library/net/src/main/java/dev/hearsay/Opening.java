@@ -1,11 +1,8 @@
 package dev.hearsay;
 
-import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.internal.BootstrapWaits;
 import dev.hearsay.net.JvmExit;
-import dev.hearsay.node.arrival.NodeArrival;
-import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.text.Durations;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
@@ -22,7 +19,7 @@ final class Opening {
     static Cluster open(Cluster cluster, @Nullable Duration readyTimeout) {
         try {
             Duration timeout = readyTimeout == null ? READY_TIMEOUT : readyTimeout;
-            listenForCluster(cluster, timeout.dividedBy(2));
+            cluster.feature(BootstrapWaits.Target.class).listenForCluster(timeout.dividedBy(2));
             awaitReady(cluster, timeout);
             return cluster;
         } catch (RuntimeException e) {
@@ -30,20 +27,6 @@ final class Opening {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw abort(cluster, new HearsayException("interrupted while waiting until the member is ready", e));
-        }
-    }
-
-    /** The first member of a cluster often has no seeds. After a restart, only its cluster's calls tell it of the data. */
-    private static void listenForCluster(Cluster cluster, Duration atMost) {
-        NodeLifecycle lifecycle = cluster.feature(NodeLifecycle.class);
-        if (!lifecycle.hasSearched()
-                && lifecycle.bootstrap() == Bootstrap.AUTO
-                && !cluster.self().address().getAddress().isLoopbackAddress()) {
-            Duration wait = cluster.feature(NodeArrival.class).waitForCalls(atMost);
-            if (!wait.isZero()) {
-                new BootstrapWaits(wait, Duration.ZERO, "", false).applyTo(cluster);
-                lifecycle.hold().close();
-            }
         }
     }
 

@@ -5,10 +5,12 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.SeedSource;
+import dev.hearsay.api.internal.BootstrapWaits;
 import dev.hearsay.api.internal.DeferredJoin;
 import dev.hearsay.spring.join.FirstJoin;
 import dev.hearsay.spring.join.TestIsolation;
 import dev.hearsay.spring.join.Waiting;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,11 +67,7 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
     /** Returns the member's one join. It may be needed before its bean exists, which a background bean must not create. */
     FirstJoin join(Cluster cluster) {
         HearsayProperties properties = beans.getBean(HearsayProperties.class);
-        FirstJoin made = new FirstJoin(
-                cluster,
-                properties.checkedSeeds(),
-                this,
-                InvalidPropertyException.requireWait("hearsay.join-timeout", properties.joinTimeout()));
+        FirstJoin made = new FirstJoin(cluster, properties.checkedSeeds(), this, joinTimeout());
         FirstJoin first = join.compareAndExchange(null, made);
         return first == null ? made : first;
     }
@@ -104,9 +102,10 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
             return;
         }
         Lifecycle lifecycle = cluster.lifecycle();
-        // The application's own bean may have joined already.
-        if ((lifecycle.founded() || lifecycle.phase().arriving())
-                && (hasFixedSeeds() || !sourceNames(false).isEmpty())) {
+        if (!hasFixedSeeds() && sourceNames(false).isEmpty()) {
+            cluster.feature(BootstrapWaits.Target.class).listenForCluster(joinTimeout());
+        } else if (lifecycle.founded() || lifecycle.phase().arriving()) {
+            // The application's own bean may have joined already.
             hold = lifecycle.hold();
             held = lifecycle;
         }
@@ -115,6 +114,11 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
     /** Only a member that has been held calls back. */
     private Cluster member() {
         return requireNonNull(member);
+    }
+
+    private Duration joinTimeout() {
+        return InvalidPropertyException.requireWait(
+                "hearsay.join-timeout", beans.getBean(HearsayProperties.class).joinTimeout());
     }
 
     private boolean hasFixedSeeds() {

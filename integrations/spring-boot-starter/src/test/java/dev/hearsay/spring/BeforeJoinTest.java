@@ -1,5 +1,8 @@
 package dev.hearsay.spring;
 
+import dev.hearsay.api.Lifecycle;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -75,6 +78,22 @@ class BeforeJoinTest {
 
     private static State.SharedMap<String> flags(Cluster cluster) {
         return cluster.state().map("flags", Codec.TEXT);
+    }
+
+    @Test
+    @Tag("slow")
+    void aConstructorsReadWithoutSeedsWaitsForTheCallsOfACluster() {
+        ApplicationContextRunner open =
+                unseeded.withPropertyValues("hearsay.bind=0.0.0.0:0", "hearsay.encrypt=" + "A".repeat(43) + "=");
+        Function<Cluster, ?> read = cluster -> List.of(
+                cluster.lifecycle().phase().arriving(),
+                flags(cluster).size(),
+                cluster.lifecycle().phase());
+
+        inConstructor(open, read).run(context -> {
+            assumeFalse(context.getBean(Cluster.class).self().address().getAddress().isLoopbackAddress());
+            assertEquals(List.of(true, 0, Lifecycle.Phase.READY), context.getBean(Early.class).result);
+        });
     }
 
     private ApplicationContextRunner findingSeedsBy(String way) {

@@ -143,8 +143,14 @@ public final class FirstJoin {
         }
         if (seeds.isEmpty() && found.isEmpty() && !mustJoin()) {
             sources.onBegun(false);
-            ready.complete(null);
-            waited.complete(null);
+            if (lifecycle == null || !lifecycle.phase().arriving()) {
+                ready.complete(null);
+            } else {
+                // It listens for a cluster that has it as a seed.
+                var unusedReady = lifecycle.ready().thenRun(() -> ready.complete(null));
+                var unusedTimeout = waited.completeOnTimeout(null, timeout.toNanos(), TimeUnit.NANOSECONDS);
+            }
+            var unused = ready.thenRun(() -> waited.complete(null));
             return;
         }
         // Without a life cycle: completes when waiting longer for a seed has no use.

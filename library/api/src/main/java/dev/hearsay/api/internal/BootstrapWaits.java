@@ -23,6 +23,12 @@ public record BootstrapWaits(Duration minimum, Duration alone, String setting, b
     public interface Target {
         /** Replaces the waits. */
         void waits(BootstrapWaits waits);
+
+        /**
+         * Keeps a member that has not searched unready for a moment, unless it is on loopback. The first member of a cluster
+         * often has no seeds, and after a restart only its cluster's calls tell it of the data.
+         */
+        void listenForCluster(Duration atMost);
     }
 
     /** Gives a member these waits. Any thread. */

@@ -1,5 +1,6 @@
 package dev.hearsay.node.arrival;
 
+import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.internal.BootstrapWaits;
 import dev.hearsay.core.Bytes;
@@ -146,6 +147,17 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
                         .isLoopbackAddress();
         return Duration.ofNanos(
                 mayBeCalled ? Math.min(BootstrapRule.QUIET_NANOS, TimeUnit.NANOSECONDS.convert(atMost)) : 0);
+    }
+
+    @Override
+    public void listenForCluster(Duration atMost) {
+        Duration wait = waitForCalls(atMost);
+        if (!wait.isZero()
+                && !context.lifecycle().hasSearched()
+                && context.lifecycle().bootstrap() == Bootstrap.AUTO) {
+            waits(new BootstrapWaits(wait, Duration.ZERO, "", false));
+            context.lifecycle().hold().close();
+        }
     }
 
     /** Leaves it to the caller to stop a member that has lost its name to another process. Any thread. */

@@ -142,11 +142,9 @@ final class AgentRoutes {
 
     /** A change of some tags. */
     record TagChanges(
-            @Field(value = "Tags to set, by key", optional = true) @Nullable
-            Map<String, String> set,
+            @Field(value = "Tags to set, by key", optional = true) @Nullable Map<String, String> set,
 
-            @Field(value = "Keys of tags to remove", optional = true) @Nullable
-            List<String> remove) {}
+            @Field(value = "Keys of tags to remove", optional = true) @Nullable List<String> remove) {}
 
     /** The rights of the request's token. */
     record TokenBody(

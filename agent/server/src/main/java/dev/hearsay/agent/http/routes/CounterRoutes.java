@@ -40,8 +40,7 @@ final class CounterRoutes {
             @Field("What all have counted, as far as this agent knows; 0 if nobody has")
             long value,
 
-            @Field(value = StateCall.TTL_SECONDS, optional = true) @Nullable
-            Double ttlSeconds) {}
+            @Field(value = StateCall.TTL_SECONDS, optional = true) @Nullable Double ttlSeconds) {}
 
     /** What to count. */
     record CountBody(
@@ -64,13 +63,11 @@ final class CounterRoutes {
             @Field("Names these values, for a PUT that replaces them and no others")
             String context,
 
-            @Field(value = StateCall.TTL_SECONDS, optional = true) @Nullable
-            Double ttlSeconds) {}
+            @Field(value = StateCall.TTL_SECONDS, optional = true) @Nullable Double ttlSeconds) {}
 
     /** A value of a register. */
     record RegisterValue(
-            @Field(value = "The value, if it is UTF-8", optional = true) @Nullable
-            String value,
+            @Field(value = "The value, if it is UTF-8", optional = true) @Nullable String value,
 
             @Field("The value in Base64") String valueBase64) {}
 

@@ -36,17 +36,13 @@ final class QueryRoutes {
     record QueryBody(
             @Field("What is asked, as 'load'") String name,
 
-            @Field(value = "The payload, as text", optional = true) @Nullable
-            String payload,
+            @Field(value = "The payload, as text", optional = true) @Nullable String payload,
 
-            @Field(value = "The payload in Base64, if it is not text", optional = true) @Nullable
-            String payloadBase64,
+            @Field(value = "The payload in Base64, if it is not text", optional = true) @Nullable String payloadBase64,
 
-            @Field(value = "Who shall answer, by name; everybody by default", optional = true) @Nullable
-            List<String> nodes,
+            @Field(value = "Who shall answer, by name; everybody by default", optional = true) @Nullable List<String> nodes,
 
-            @Field(value = "Who shall answer, by expressions (RE2) found in their tags", optional = true) @Nullable
-            Map<String, String> tags,
+            @Field(value = "Who shall answer, by expressions (RE2) found in their tags", optional = true) @Nullable Map<String, String> tags,
 
             @Field(value = "Whether members acknowledge it at once", optional = true)
             boolean ack,
@@ -61,8 +57,7 @@ final class QueryRoutes {
     record AnswerBody(
             @Field("Who answers") String from,
 
-            @Field(value = "The answer, if it is UTF-8", optional = true) @Nullable
-            String payload,
+            @Field(value = "The answer, if it is UTF-8", optional = true) @Nullable String payload,
 
             @Field("The answer in Base64") String payloadBase64) {
         static AnswerBody of(String from, Bytes payload) {

@@ -40,13 +40,11 @@ final class SetRoutes {
 
     /** An element. */
     record ElementBody(
-            @Field(value = "The element, if it is UTF-8", optional = true) @Nullable
-            String element,
+            @Field(value = "The element, if it is UTF-8", optional = true) @Nullable String element,
 
             @Field("The element in Base64") String elementBase64,
 
-            @Field(value = StateCall.TTL_SECONDS, optional = true) @Nullable
-            Double ttlSeconds) {
+            @Field(value = StateCall.TTL_SECONDS, optional = true) @Nullable Double ttlSeconds) {
         static ElementBody of(StateView view, Place at) {
             return new ElementBody(
                     JsonBytes.text(at.key()), JsonBytes.base64(at.key()), StateCall.ttlSeconds(view, at));
@@ -55,22 +53,17 @@ final class SetRoutes {
 
     /** An element to add. */
     record AddElement(
-            @Field(value = "The element as text", optional = true) @Nullable
-            String element,
+            @Field(value = "The element as text", optional = true) @Nullable String element,
 
-            @Field(value = "The element in Base64, instead", optional = true) @Nullable
-            String elementBase64,
+            @Field(value = "The element in Base64, instead", optional = true) @Nullable String elementBase64,
 
-            @Field(value = "For how long, as 10m or 1h30m; no expiry by default", optional = true) @Nullable
-            String ttl) {}
+            @Field(value = "For how long, as 10m or 1h30m; no expiry by default", optional = true) @Nullable String ttl) {}
 
     /** An element to remove. */
     record RemoveElement(
-            @Field(value = "The element as text", optional = true) @Nullable
-            String element,
+            @Field(value = "The element as text", optional = true) @Nullable String element,
 
-            @Field(value = "The element in Base64, instead", optional = true) @Nullable
-            String elementBase64) {}
+            @Field(value = "The element in Base64, instead", optional = true) @Nullable String elementBase64) {}
 
     List<Route> routes() {
         return List.of(

@@ -92,11 +92,9 @@ final class StateCall {
 
     /** A value, or an element of a set. */
     record ValueBody(
-            @Field(value = "The value as text", optional = true) @Nullable
-            String value,
+            @Field(value = "The value as text", optional = true) @Nullable String value,
 
-            @Field(value = "The value in Base64, instead", optional = true) @Nullable
-            String valueBase64,
+            @Field(value = "The value in Base64, instead", optional = true) @Nullable String valueBase64,
 
             @Field(
                     value = "For how long, as 10m or 1h30m, or keep for the present expiry; no expiry by default",

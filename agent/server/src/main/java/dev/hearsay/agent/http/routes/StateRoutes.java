@@ -100,8 +100,7 @@ final class StateRoutes {
 
             @Field("Where it belongs") String collection,
 
-            @Field(value = "The key, if it is UTF-8", optional = true) @Nullable
-            String key,
+            @Field(value = "The key, if it is UTF-8", optional = true) @Nullable String key,
 
             @Field("The key in Base64") String keyBase64,
 
