@@ -1,17 +1,17 @@
 package dev.hearsay.spring;
 
-import dev.hearsay.api.Lifecycle;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.HearsayFailure;
+import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.State;
 import dev.hearsay.api.lease.Leases;
@@ -91,7 +91,8 @@ class BeforeJoinTest {
                 cluster.lifecycle().phase());
 
         inConstructor(open, read).run(context -> {
-            assumeFalse(context.getBean(Cluster.class).self().address().getAddress().isLoopbackAddress());
+            assumeFalse(
+                    context.getBean(Cluster.class).self().address().getAddress().isLoopbackAddress());
             assertEquals(List.of(true, 0, Lifecycle.Phase.READY), context.getBean(Early.class).result);
         });
     }
