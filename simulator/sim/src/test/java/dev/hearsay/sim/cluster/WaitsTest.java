@@ -83,7 +83,7 @@ class WaitsTest {
 
     private void getAndJoin() {
         // An interrupted wait for the claim itself would withdraw it.
-        var door = claim(1).thenApply(granted -> granted);
+        var door = claim(1).copy();
         assertThrows(InterruptedException.class, door::get);
         seen.add(clusters.now().toSeconds() + " " + Thread.interrupted());
         door.join();
