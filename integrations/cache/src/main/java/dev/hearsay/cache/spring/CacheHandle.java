@@ -51,6 +51,12 @@ final class CacheHandle extends AbstractValueAdaptingCache {
     /** Whether that eviction came before the end of a transaction, as with {@code beforeInvocation}. */
     private volatile boolean evictedEarly;
 
+    /** Whether {@code beforeInvocation} has made that eviction, and it has not been repeated yet. */
+    private volatile boolean owesRepeat;
+
+    /** The annotated method's run after a miss, if its value may be stored. */
+    private volatile @Nullable WatchedLoad load;
+
     static CacheHandle open(String name, HearsayCacheManager manager) {
         CacheHandle handle = new CacheHandle(name, manager);
         handle.call = CachedCall.add(handle);
@@ -87,9 +93,9 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         use(null);
         if (stored == null) {
             Moment now = Moment.now(caches);
-            boolean fills = first && OwnMisses.isLookUpOfAnnotation();
+            boolean fills = first && OwnMisses.isCallOfAnnotation();
             if (first) {
-                miss = new Miss(key, now, fills ? forLoads(view).beginLoad(key) : null);
+                miss = new Miss(key, now, fills ? beginFill(view, key) : null);
             }
             if (!fills) {
                 manager.ownMisses().add(name, key, now);
@@ -98,16 +104,63 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         return stored;
     }
 
+    private Consumer<Object> beginFill(ClusterCache<Object, Object> view, Object key) {
+        Loading loading = new Loading(key);
+        Consumer<Object> fill = loading.in(view).beginLoad(key);
+        // Only the end of a call tells that a method which has thrown is over.
+        WatchedLoad watched = loading.trusted && call != null ? new WatchedLoad(caches) : null;
+        load = watched;
+        return value -> {
+            if (watched == null || watched.end()) {
+                fill.accept(value);
+            }
+        };
+    }
+
+    /** One possible load by this thread, whose sessions are checked before and after it. */
+    private final class Loading {
+        private final Object key;
+        private boolean trusted;
+
+        Loading(Object key) {
+            this.key = key;
+        }
+
+        ClusterCache<Object, Object> in(ClusterCache<Object, Object> view) {
+            return Moment.keepingLoadsIf(this::check, view);
+        }
+
+        private boolean check() {
+            trusted = canTrustReads();
+            return trusted;
+        }
+
+        <T> T run(Supplier<T> loader) {
+            WatchedLoad watched = trusted ? new WatchedLoad(caches) : null;
+            try {
+                return loader.get();
+            } finally {
+                if (watched != null && !watched.end()) {
+                    cache.invalidate(key);
+                }
+            }
+        }
+    }
+
     @Override
     public <T> @Nullable T get(Object key, Callable<T> loader) {
         use(null);
-        Object stored = forLoads(view()).get(key, same -> {
-            try {
-                return toStoreValue(loader.call());
-            } catch (Exception e) {
-                throw new ValueRetrievalException(key, loader, e);
-            }
-        });
+        Loading loading = new Loading(key);
+        Object stored = loading.in(view())
+                .get(
+                        key,
+                        same -> loading.run(() -> {
+                            try {
+                                return toStoreValue(loader.call());
+                            } catch (Exception e) {
+                                throw new ValueRetrievalException(key, loader, e);
+                            }
+                        }));
         evictIfUncommitted(key);
         return this.<T>unwrap(stored);
     }
@@ -121,8 +174,9 @@ final class CacheHandle extends AbstractValueAdaptingCache {
     @Override
     public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
         use(null);
+        Loading loading = new Loading(key);
         CompletableFuture<Object> stored =
-                forLoads(view()).getAsync(key, same -> loader.get().thenApply(this::toStoreValue));
+                loading.in(view()).getAsync(key, same -> loading.run(loader).thenApply(this::toStoreValue));
         evictIfUncommitted(key);
         return stored.thenApply(this::unwrap);
     }
@@ -142,10 +196,18 @@ final class CacheHandle extends AbstractValueAdaptingCache {
             return;
         }
         // The handle knows of its own miss even if a future has completed on another thread.
-        Moment onThread = manager.ownMisses().take(name, key);
-        Moment read = missed == null ? onThread : missed.moment();
+        Moment read = manager.ownMisses().takeOwn(name, key);
         if (missed != null || (read != null && since == null)) {
             manager.ownMisses().onPutAfterMiss(name);
+        }
+        if (read == null && (since == null || missed != null)) {
+            read = manager.ownMisses().takeAny(name, key);
+        }
+        if (missed != null) {
+            read = missed.moment().orEarlier(read);
+        }
+        if (since != null && call != null) {
+            call.beforePut();
         }
         if (since != null) {
             putResult(key, toStoreValue(value), since.orEarlier(read), ended);
@@ -160,7 +222,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
     private void putAfterMiss(Object key, Object stored, Moment missed) {
         // The transaction's own evictions are no race. It may have read from a snapshot, which is as old as its begin.
         Object own = new Object();
-        if (Transactions.afterCommit(caches, begun -> begun.put(name, key, stored, own))) {
+        if (Transactions.afterCommit(caches, begun -> begun.orEarlier(missed).put(name, key, stored, own))) {
             Moment.writingAs(own, forWrites()).put(key, stored);
         } else {
             missed.put(name, key, stored);
@@ -193,13 +255,49 @@ final class CacheHandle extends AbstractValueAdaptingCache {
 
     @Override
     public void evict(Object key) {
-        manager.ownMisses().take(name, key);
+        manager.ownMisses().takeOwn(name, key);
         remove(same -> same.invalidate(key));
     }
 
     @Override
     public void clear() {
         remove(ClusterCache::invalidateAll);
+    }
+
+    @Override
+    public boolean evictIfPresent(Object key) {
+        noteImmediateEviction();
+        evict(key);
+        return false;
+    }
+
+    @Override
+    public boolean invalidate() {
+        noteImmediateEviction();
+        clear();
+        return false;
+    }
+
+    /** An annotation evicts in that way only for {@code beforeInvocation}. The caller's transaction repeats it by itself. */
+    private void noteImmediateEviction() {
+        if (!used && call != null && transactional == null && OwnMisses.isCallOfAnnotation()) {
+            owesRepeat = true;
+            call.onEvictedBefore();
+        }
+    }
+
+    /**
+     * Repeats an eviction that came before the method, during which others can load the old value again.
+     *
+     * @param late whether the method's work has outlasted its call, and so any transaction within the call
+     */
+    void repeatEarlyEviction(boolean late) {
+        Consumer<ClusterCache<Object, Object>> write = eviction;
+        if (owesRepeat && write != null && (late || outcome == Outcome.NONE)) {
+            owesRepeat = false;
+            evictUnlessRolledBack(Outcome.COMMITTED, view -> write.accept(Moment.writingAs(writer, view)));
+            confirm();
+        }
     }
 
     private void remove(Consumer<ClusterCache<Object, Object>> write) {
@@ -239,7 +337,14 @@ final class CacheHandle extends AbstractValueAdaptingCache {
     }
 
     /** Evicts again where the annotation acts too early for a transaction. */
-    void onCallEnded() {
+    void onCallEnded(boolean hasLateResult) {
+        WatchedLoad watched = load;
+        if (watched != null) {
+            watched.end();
+        }
+        if (!hasLateResult) {
+            repeatEarlyEviction(false);
+        }
         if (evictedEarly || outcome == Outcome.UNKNOWN) {
             evictAgain(outcome);
         }
@@ -292,10 +397,6 @@ final class CacheHandle extends AbstractValueAdaptingCache {
     /** Asks for the writer anew, because the application may keep a handle beyond its call. */
     private ClusterCache<Object, Object> forWrites() {
         return Moment.writingAs(CachedCall.writer(), Transactions.ignoringSession(caches, name));
-    }
-
-    private ClusterCache<Object, Object> forLoads(ClusterCache<Object, Object> view) {
-        return Moment.keepingLoadsIf(this::canTrustReads, view);
     }
 
     private boolean canTrustReads() {

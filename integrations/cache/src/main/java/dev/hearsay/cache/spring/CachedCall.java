@@ -53,6 +53,7 @@ final class CachedCall implements LateResults.Call {
 
     private boolean ended;
     private volatile boolean failedLater;
+    private volatile boolean evictedBefore;
 
     /** The call for which this one only {@linkplain #handlesOpenedBy collects handles}. */
     private @Nullable CachedCall collected;
@@ -88,7 +89,9 @@ final class CachedCall implements LateResults.Call {
             throw e;
         } finally {
             CURRENT.set(call.outer);
-            call.handles.forEach(CacheHandle::onCallEnded);
+            for (CacheHandle handle : call.handles) {
+                handle.onCallEnded(late);
+            }
             if (!late && LateResults.areDeclaredBy(method.getMethod())) {
                 call.end().ifPresent(ConfirmationWait::run);
             }
@@ -98,6 +101,17 @@ final class CachedCall implements LateResults.Call {
 
     private boolean writes() {
         return !handles.isEmpty() && skipped.hasWrites(method);
+    }
+
+    void onEvictedBefore() {
+        evictedBefore = true;
+    }
+
+    /** Repeats the early evictions before {@code @CachePut} stores the result, which they would remove afterwards. */
+    void beforePut() {
+        if (evictedBefore && OwnMisses.isCallOfAnnotation()) {
+            handles.forEach(handle -> handle.repeatEarlyEviction(LateResults.areDeclaredBy(method.getMethod())));
+        }
     }
 
     private Object follow(Object result) {
@@ -121,6 +135,7 @@ final class CachedCall implements LateResults.Call {
             failedLater = true;
             skipped.evict(this);
         }
+        handles.forEach(handle -> handle.repeatEarlyEviction(true));
         return end().map(ConfirmationWait::later).orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 

@@ -103,6 +103,11 @@ final class HibernateSessions {
         return anySession(HibernateSessions::mayHaveUnsavedChanges, !trustsUnreadable);
     }
 
+    /** Compares a session of any size, at the expense of its later misses. One of another provider counts as unchanged. */
+    static boolean hasUnsavedChanges(Object holder) {
+        return ask(holder, HibernateSessions::compare, false);
+    }
+
     /** Returns whether there are rows whose changes no flush saves. Takes time in proportion to the sessions' rows. */
     static boolean holdReadOnlyRows() {
         return anySession((sessions, session) -> sessions.rows(session).anyMatch(sessions::isReadOnly), false);
@@ -184,9 +189,14 @@ final class HibernateSessions {
     }
 
     private boolean mayHaveUnsavedChanges(Object session) {
+        return !canAfford(session) || compare(session);
+    }
+
+    private boolean compare(Object session) {
         Object held = get(context, session);
-        if (!canAfford(session, (int) get(rowCount, held))) {
-            return true;
+        int count = (int) get(rowCount, held);
+        if (count > ROWS_PER_MISS) {
+            credit(session).addAndGet(-count);
         }
         try {
             return rows(session).anyMatch(row -> isReadOnly(row) || isUnsaved(row.getKey(), row.getValue(), session))
@@ -199,14 +209,13 @@ final class HibernateSessions {
         }
     }
 
-    private static boolean canAfford(Object session, int rows) {
-        if (rows <= ROWS_PER_MISS) {
-            return true;
-        }
-        AtomicLong credit = requireNonNull(CREDITS.get(session, same -> new AtomicLong(FIRST_ROWS)));
-        boolean affordable = credit.addAndGet(ROWS_PER_MISS) > 0;
-        credit.addAndGet(affordable ? -rows : 0);
-        return affordable;
+    private boolean canAfford(Object session) {
+        return (int) get(rowCount, get(context, session)) <= ROWS_PER_MISS
+                || credit(session).addAndGet(ROWS_PER_MISS) > 0;
+    }
+
+    private static AtomicLong credit(Object session) {
+        return requireNonNull(CREDITS.get(session, same -> new AtomicLong(FIRST_ROWS)));
     }
 
     /** Nobody changes the rows of an immutable type. */

@@ -70,6 +70,11 @@ final class Transactions {
         return !HibernateSessions.mayHaveUnsavedChanges(trustsUnreadable);
     }
 
+    /** Returns Spring's holders of this thread's JPA sessions. */
+    static List<Object> sessions() {
+        return PRESENT ? HibernateSessions.holders() : List.of();
+    }
+
     /** Runs the action once after the commit and its invalidations. Returns false, and does nothing, without a transaction. */
     static boolean onceAfterCommit(Runnable action) {
         return PRESENT && AfterCommit.register(action);
@@ -263,6 +268,9 @@ final class Transactions {
         public void beforeCompletion() {
             ended = true;
             suspend();
+            if (readOnly) {
+                WatchedLoad.onReadOnlyTransactionEnding();
+            }
         }
 
         @Override

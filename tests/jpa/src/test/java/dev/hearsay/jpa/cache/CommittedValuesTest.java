@@ -422,6 +422,117 @@ class CommittedValuesTest {
         row.assertBothRead(NEW);
     }
 
+    private static Cache cacheOf(Row row) {
+        return bean(0, HearsayCacheManager.class).getCache(row.cache);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"thread,0", "second get,0", "transaction,0", "batch,1100", "batch,11000"})
+    void anOwnPutRemembersItsFirstMiss(String between, int otherMisses) {
+        for (boolean overtaken : List.of(true, false)) {
+            Row row = new Row();
+            assertThat(row.isCached(0)).isFalse();
+            for (int other = 1; other <= otherMisses; other++) {
+                assertThat(cacheOf(row).get(-other)).isNull();
+            }
+            if (overtaken) {
+                onAnotherThread(() -> annotated(0).evict(row.cache, row.id, () -> row.update(NEW)));
+            }
+            IntSupplier put = () -> {
+                cacheOf(row).put(row.id, OLD);
+                return OLD;
+            };
+
+            var unused = switch (between) {
+                case "thread" -> onAnotherThread(put);
+                case "second get" -> row.isCached(0) ? 0 : put.getAsInt();
+                case "transaction" -> bean(0, Transaction.class).run(put);
+                default -> put.getAsInt();
+            };
+
+            if (overtaken) {
+                row.assertBothRead(NEW);
+            } else if (otherMisses < 10_000) {
+                assertThat(row.isCached(0)).isTrue();
+            }
+        }
+    }
+
+    @Test
+    void missesThatNobodyFillsCostAtMostOnePut() {
+        Row row = new Row();
+        for (int round = 0; round < 3; round++) {
+            onAnotherThread(() -> row.isCached(0) ? 1 : 0);
+            cacheOf(row).evict(row.id);
+        }
+        cacheOf(row).put(row.id, OLD);
+
+        cacheOf(row).put(row.id, NEW);
+
+        assertThat(cacheOf(row).get(row.id, Integer.class)).isEqualTo(NEW);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"returns", "throws", "clears", "future"})
+    void anEvictionBeforeAMethodWithoutATransactionIsRepeated(String method) {
+        Row row = new Row();
+        IntSupplier body = () -> {
+            row.readElsewhere(Annotation.EVICT_BEFORE);
+            row.update(NEW);
+            if (method.equals("throws")) {
+                throw new Shop.Refusal();
+            }
+            return NEW;
+        };
+
+        switch (method) {
+            case "returns" -> annotated(0).evictBefore(row.cache, row.id, body);
+            case "clears" -> annotated(0).clearBefore(row.cache, body);
+            case "throws" ->
+                assertThatThrownBy(() -> annotated(0).evictBefore(row.cache, row.id, body))
+                        .isInstanceOf(Shop.Refusal.class);
+            default -> {
+                CompletableFuture<Integer> result = new CompletableFuture<>();
+                CompletableFuture<Integer> written = annotated(0).evictBeforeFuture(row.cache, row.id, result);
+                onAnotherThread(() -> result.complete(body.getAsInt()) ? written.join() : 0);
+            }
+        }
+
+        row.assertBothRead(NEW);
+    }
+
+    static Stream<Arguments> readOnlyLoads() {
+        return Stream.of("plain", "sync", "future", "loader")
+                .flatMap(load -> Stream.of("nothing", "read-only", "request").map(outer -> Arguments.of(load, outer)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("readOnlyLoads")
+    void aReadOnlyLoadIsCachedUnlessItChangesItsRow(String load, String outer) throws IOException {
+        Transaction transaction = bean(0, Transaction.class);
+        for (int price : List.of(OLD, NEW)) {
+            Row row = new Row();
+            IntSupplier body = () -> transaction.read(() -> row.item(0).price = price);
+            IntSupplier call = () -> switch (load) {
+                case "plain" -> annotated(0).load(row.cache, row.id, body);
+                case "sync" -> annotated(0).loadInSync(row.cache, row.id, body);
+                case "future" ->
+                    annotated(0).loadFuture(row.cache, row.id, body).join();
+                default -> cacheOf(row).get(row.id, body::getAsInt);
+            };
+
+            Object read = switch (outer) {
+                case "read-only" -> transaction.read(call);
+                case "request" -> inWebRequest(call);
+                default -> call.getAsInt();
+            };
+
+            assertThat(read).hasToString(String.valueOf(price));
+            assertThat(row.isCached(0)).isEqualTo(price == OLD);
+            row.assertBothRead(OLD);
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"true", "false", "condition from the result", "key from the result"})
     void aMethodThatThrowsAndCommitsEvictsUnlessItsConditionIsFalse(String expression) {

@@ -95,6 +95,16 @@ class Shop {
             return result;
         }
 
+        @CacheEvict(key = "#id", beforeInvocation = true)
+        public CompletableFuture<Integer> evictBeforeFuture(String cache, long id, CompletableFuture<Integer> result) {
+            return result;
+        }
+
+        @CacheEvict(allEntries = true, beforeInvocation = true)
+        public int clearBefore(String cache, IntSupplier body) {
+            return body.getAsInt();
+        }
+
         @Transactional(noRollbackFor = Refusal.class)
         @CachePut(key = "#result")
         public long putByResult(String cache, IntSupplier body) {
