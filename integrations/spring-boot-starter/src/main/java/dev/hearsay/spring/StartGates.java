@@ -13,14 +13,15 @@ import org.springframework.core.Ordered;
 /**
  * Keeps work from each {@link Cluster} bean while the application starts.
  *
- * <p>Calls are served once all singletons exist. Before that, Spring silently ignores {@code @EventListener} methods and cache
+ * <p>Calls are served once all singletons exist and have had their {@code afterSingletonsInstantiated}. Before that, Spring silently ignores {@code @EventListener} methods and cache
  * annotations. They cannot wait longer, because the lifecycle beans of instances that start together may call each other.
  *
  * <p>All other work begins after the context's refresh, as {@code @Scheduled} tasks do, when the lifecycle beans have started.
  */
 final class StartGates extends LifecycleStep
         implements BeanPostProcessor, ApplicationListener<ContextRefreshedEvent>, Ordered {
-    private static final String REMEDY = "Move such a call or wait from a bean's creation to an ApplicationRunner";
+    private static final String REMEDY =
+            "Move such a call or wait from a bean's creation or afterSingletonsInstantiated to an ApplicationRunner";
 
     private final ApplicationContext context;
     private final Thread starting = Thread.currentThread();

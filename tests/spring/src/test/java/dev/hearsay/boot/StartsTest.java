@@ -392,7 +392,7 @@ class StartsTest {
                 .failsWithin(PATIENCE)
                 .withThrowableThat()
                 .havingRootCause()
-                .withMessageContainingAll("entities 'lot'", "ApplicationRunner");
+                .withMessageContainingAll("entities 'lot'", "afterSingletonsInstantiated", "ApplicationRunner");
     }
 
     @Test
