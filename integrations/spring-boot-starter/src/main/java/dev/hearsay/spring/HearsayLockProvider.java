@@ -93,10 +93,16 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
         Grants grants = new Grants();
         Lock lock = null;
         try {
-            if (await(scheduled.isLeftToAnother(task), "ask a ready instance")) {
+            ScheduledLocks.Run run = scheduled.runOf(configuration);
+            if (run != null && await(run.isLeftToAnother(), "ask a ready instance")) {
                 log.debug("The task '{}' is left to a ready instance", task);
-            } else if (grants.take(names.of(task)) && takeFormer(task, grants)) {
+                return null;
+            }
+            if (grants.take(names.of(task)) && takeFormer(task, grants)) {
                 lock = begin(configuration, grants, ended);
+            }
+            if (run != null) {
+                run.onTaken(ended);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

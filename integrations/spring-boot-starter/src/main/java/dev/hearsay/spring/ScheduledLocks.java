@@ -1,12 +1,19 @@
 package dev.hearsay.spring;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.internal.JobOffers;
 import java.lang.reflect.Method;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,14 +29,17 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.TriggerContext;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.scheduling.config.CronTask;
+import org.springframework.scheduling.config.FixedDelayTask;
 import org.springframework.scheduling.config.IntervalTask;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.config.Task;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
+import org.springframework.scheduling.support.SimpleTriggerContext;
 import org.springframework.util.ReflectionUtils.MethodFilter;
 
 /**
@@ -37,17 +47,27 @@ import org.springframework.util.ReflectionUtils.MethodFilter;
  * leave them to one that does. Thread-safe.
  *
  * <p>ShedLock skips a refused run for good. So an instance stands back only from a call of its scheduler, and only for an
- * instance that repeats the same lock on the same schedule. Nobody else would make up for a call by the application.
+ * instance that has taken this run, with the same lock and schedule. Nobody else would make up for a call by the application.
  */
 final class ScheduledLocks implements ApplicationListener<ContextRefreshedEvent> {
     private static final Logger log = LoggerFactory.getLogger(ScheduledLocks.class);
 
-    private record LockedMethod(String lock, String method) {}
+    /** How long an instance that does not serve waits for the other one to begin a run. */
+    private static final Duration MAX_WAIT = Duration.ofSeconds(2);
+
+    /** A scheduler's timer can be ahead of the wall clock. */
+    private static final Duration EARLY = Duration.ofMillis(250);
+
+    private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
+
+    private record Job(String name, List<Task> tasks) {}
 
     private final Cluster cluster;
     private final ConfigurableApplicationContext context;
     private final LockNames names;
-    private final Map<LockedMethod, String> jobs = new ConcurrentHashMap<>();
+
+    /** By lock and method. */
+    private final Map<String, Map<String, Job>> jobs = new ConcurrentHashMap<>();
 
     ScheduledLocks(Cluster cluster, ConfigurableApplicationContext context, LockNames names) {
         this.cluster = cluster;
@@ -55,16 +75,58 @@ final class ScheduledLocks implements ApplicationListener<ContextRefreshedEvent>
         this.names = names;
     }
 
-    /** Returns whether another instance does the run for which this thread asks for the lock. */
-    CompletableFuture<Boolean> isLeftToAnother(String lock) {
-        String job = cluster.self().serving()
-                ? null
-                : methodOfScheduler()
-                        .map(method -> jobs.get(new LockedMethod(lock, method)))
-                        .orElse(null);
-        return job == null
-                ? CompletableFuture.completedFuture(false)
-                : cluster.feature(JobOffers.class).isLeftToAnother(job);
+    /** Returns the run for which this thread asks for the lock; null unless the scheduler has called an offered method. */
+    @Nullable Run runOf(LockConfiguration lock) {
+        return Optional.ofNullable(jobs.get(lock.getName()))
+                .flatMap(byMethod -> methodOfScheduler().map(byMethod::get))
+                .map(job -> new Run(job, lock.getLockAtLeastFor()))
+                .orElse(null);
+    }
+
+    /** One call of the scheduler. Instances know a cron's run by the time of the next, and others by their age. */
+    final class Run {
+        private final Job job;
+        private final long id;
+        private final Duration wait;
+        private final Duration validFor;
+
+        private Run(Job job, Duration atLeast) {
+            this.job = job;
+            TriggerContext now = new SimpleTriggerContext(Clock.offset(Clock.system(ZoneId.systemDefault()), EARLY));
+            Optional<Instant> next = job.tasks.stream()
+                    .map(task ->
+                            task instanceof CronTask cron ? cron.getTrigger().nextExecution(now) : null)
+                    .filter(Objects::nonNull)
+                    .min(Comparator.naturalOrder());
+            id = next.map(Instant::getEpochSecond).orElse(0L);
+            validFor = job.tasks.stream()
+                    .map(task -> task instanceof IntervalTask each ? each.getIntervalDuration() : FOREVER)
+                    .reduce(FOREVER, ScheduledLocks::shorter);
+            Duration untilNext =
+                    next.map(time -> Duration.between(Instant.now(), time)).orElse(FOREVER);
+            // A longer wait would cost the next run, or outlast the lock of a third instance that has done this one.
+            Duration limit = shorter(shorter(untilNext, validFor), atLeast.isZero() ? FOREVER : atLeast);
+            wait = shorter(MAX_WAIT, limit.dividedBy(2));
+        }
+
+        CompletableFuture<Boolean> isLeftToAnother() {
+            return cluster.self().serving()
+                    ? CompletableFuture.completedFuture(false)
+                    : cluster.feature(JobOffers.class).isLeftToAnother(job.name, id, wait);
+        }
+
+        /** Call it when this instance has the lock, or knows that another has. */
+        void onTaken(CompletableFuture<Void> ended) {
+            Runnable note = () -> cluster.feature(JobOffers.class).noteRun(job.name, id, validFor);
+            note.run();
+            if (job.tasks.stream().anyMatch(FixedDelayTask.class::isInstance)) {
+                var unused = ended.thenRun(note);
+            }
+        }
+    }
+
+    private static Duration shorter(Duration one, Duration other) {
+        return one.compareTo(other) <= 0 ? one : other;
     }
 
     /** Returns the method that Spring's scheduler has called on this thread. The walk hides the frames of reflection. */
@@ -85,24 +147,23 @@ final class ScheduledLocks implements ApplicationListener<ContextRefreshedEvent>
         if (locks == null || !event.getApplicationContext().equals(context)) {
             return;
         }
-        Map<String, String> schedules = schedules();
+        Map<String, List<Task>> schedules = schedules();
         for (String name : context.getBeanFactory().getSingletonNames()) {
             Object bean = context.getBeanFactory().getSingleton(name);
             if (bean != null) {
-                scheduledMethods(bean).forEach(task -> offer(task, schedules.get(task.toString()), locks));
+                scheduledMethods(bean)
+                        .forEach(task -> offer(task, schedules.getOrDefault(task.toString(), List.of()), locks));
             }
         }
     }
 
     /** Returns the schedules of each method. Spring hides a task's method, but a task's text is that of its runnable. */
-    private Map<String, String> schedules() {
-        Map<String, String> schedules = new HashMap<>();
-        context.getBeanProvider(ScheduledTaskHolder.class).stream()
+    private Map<String, List<Task>> schedules() {
+        return context.getBeanProvider(ScheduledTaskHolder.class).stream()
                 .flatMap(holder -> holder.getScheduledTasks().stream())
                 .map(ScheduledTask::getTask)
                 .sorted(Comparator.comparing(ScheduledLocks::schedule))
-                .forEach(task -> schedules.merge(task.toString(), schedule(task), String::concat));
-        return schedules;
+                .collect(groupingBy(Task::toString));
     }
 
     /** Empty for a task that runs once. */
@@ -130,7 +191,7 @@ final class ScheduledLocks implements ApplicationListener<ContextRefreshedEvent>
                 .isEmpty();
     }
 
-    private void offer(ScheduledMethodRunnable task, @Nullable String schedule, LockConfigurationExtractor locks) {
+    private void offer(ScheduledMethodRunnable task, List<Task> schedules, LockConfigurationExtractor locks) {
         Optional<String> lock;
         try {
             lock = locks.getLockConfiguration(task).map(LockConfiguration::getName);
@@ -139,9 +200,11 @@ final class ScheduledLocks implements ApplicationListener<ContextRefreshedEvent>
             return;
         }
         lock.ifPresent(names::checkSharing);
-        if (lock.isPresent() && schedule != null && !schedule.isEmpty()) {
+        String schedule = schedules.stream().map(ScheduledLocks::schedule).collect(joining());
+        if (lock.isPresent() && !schedule.isEmpty()) {
             String job = schedule + cluster.leases().group() + " " + names.of(lock.get());
-            jobs.put(new LockedMethod(lock.get(), task.getMethod().getName()), job);
+            jobs.computeIfAbsent(lock.get(), same -> new ConcurrentHashMap<>())
+                    .put(task.getMethod().getName(), new Job(job, schedules));
             cluster.feature(JobOffers.class).offer(job);
         }
     }

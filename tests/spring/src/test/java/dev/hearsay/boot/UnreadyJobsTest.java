@@ -148,11 +148,11 @@ class UnreadyJobsTest {
         ConfigurableApplicationContext instance = new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
                 .properties("spring.main.banner-mode=off", "spring.application.name=orders", "hearsay.shedlock=claims")
-                .properties("hearsay.bind=127.0.0.1:0", "hearsay.seeds=" + seed, "hearsay.drain=0")
+                .properties("hearsay.bind=127.0.0.1:0", "hearsay.drain=0")
                 .properties(properties)
                 .initializers((GenericApplicationContext context) ->
                         context.registerBean(ApplicationRunner.class, () -> arguments -> runner.run(context)))
-                .run();
+                .run("--hearsay.seeds=" + seed);
         instances.add(instance);
         return instance;
     }
@@ -180,7 +180,7 @@ class UnreadyJobsTest {
     }
 
     private ApplicationContext startBesideAReadyOne(String... properties) {
-        start();
+        assertThat(runs(start(), "daily")).isTrue();
         ApplicationContext unready = start(properties);
         setReady(unready, false);
         eventually(() -> assertThat(runs(unready, "daily")).isFalse());
@@ -192,8 +192,8 @@ class UnreadyJobsTest {
     void scheduledTaskRunsAtAnUnreadyInstanceOnlyIfNoneIsReady(String lazy) {
         ApplicationContext unready = startBesideAReadyOne("spring.main.lazy-initialization=" + lazy);
         ApplicationContext other = instances.get(0);
-        assertThat(runs(unready, "report")).isFalse();
         assertThat(runs(other, "report")).isTrue();
+        assertThat(runs(unready, "report")).isFalse();
 
         setReady(other, false);
         assertThat(runs(unready, "report")).isTrue();
@@ -201,8 +201,26 @@ class UnreadyJobsTest {
     }
 
     @Test
+    void runThatTheReadyInstanceDoesNotBeginIsNotSkipped() {
+        assertThat(runs(startBesideAReadyOne(), "report")).isTrue();
+    }
+
+    @Test
+    void earlierRunOfTheReadyInstanceDoesNotCount() {
+        String everySecond = "report.cron=* * * * * *";
+        ApplicationContext ready = start(everySecond);
+        ApplicationContext unready = start(everySecond);
+        setReady(unready, false);
+        eventually(() ->
+                assertThat(runs(ready, "report") && !runs(unready, "report")).isTrue());
+
+        eventually(() -> assertThat(runs(unready, "report")).isTrue());
+    }
+
+    @Test
     void callsThatNobodyElseWouldMakeAreNotRefused() {
         ApplicationContext unready = startBesideAReadyOne();
+        assertThat(runs(instances.get(0), "report")).isTrue();
 
         assertThat(runs(unready, unready.getBean(Tasks.class)::report)).isTrue();
         assertThat(runs(unready, "extraReport")).isTrue();
@@ -212,7 +230,9 @@ class UnreadyJobsTest {
     @ParameterizedTest
     @ValueSource(strings = {"report.cron=0 0 5 * * *", "report.lock=report-eu"})
     void taskThatDiffersIsNotLeftToAReadyInstance(String difference) {
-        assertThat(runs(startBesideAReadyOne(difference), "report")).isTrue();
+        ApplicationContext unready = startBesideAReadyOne(difference);
+        assertThat(runs(instances.get(0), "report")).isTrue();
+        assertThat(runs(unready, "report")).isTrue();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.hearsay.api.internal;
 
 import dev.hearsay.api.Cluster.Subscription;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /** Lets a framework's scheduler leave its jobs to members that serve, as {@code every} and {@code lead} do. Any thread; nothing blocks. */
@@ -12,8 +13,17 @@ public interface JobOffers {
     Subscription offer(String job);
 
     /**
-     * Completes with true if this member has started and does not serve, and another member has just confirmed that it serves
-     * and offers the job. Completes with false after 2 s without an answer, and fails only if this member closes.
+     * Notes that this member's scheduler has taken care of a run of a job that it offers.
+     *
+     * @param run tells the job's runs apart, in the same way at all members
+     * @param validFor how long others may rely on it
      */
-    CompletableFuture<Boolean> isLeftToAnother(String job);
+    void noteRun(String job, long run, Duration validFor);
+
+    /**
+     * Completes with true if this member has started and does not serve, and another member has just confirmed that it serves
+     * and has {@linkplain #noteRun noted} that run. Completes with false if that member has not done so by the end of the
+     * wait, or after 2 s without an answer. Fails only if this member closes.
+     */
+    CompletableFuture<Boolean> isLeftToAnother(String job, long run, Duration wait);
 }

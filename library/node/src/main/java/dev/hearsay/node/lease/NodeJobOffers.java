@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,9 +39,14 @@ import org.jspecify.annotations.Nullable;
  * shared state, only makes nobody stand back. On the loop, except for the methods of {@link JobOffers}.
  */
 public final class NodeJobOffers implements JobOffers, Feature {
-    /** Asks a member whether it serves, and offers the job with that hash. */
+    /** Asks a member whether it serves, and has taken a run of the job with that hash. */
     private static final RequestType<byte[], byte[]> CONFIRM =
             RequestType.of("hearsay.job").withTimeout(Duration.ofSeconds(2));
+
+    private static final byte NO = 0;
+    private static final byte TAKEN = 1;
+    private static final byte NOT_YET = 2;
+    private static final long ASK_AGAIN_AFTER = 100 * Time.MILLISECOND;
 
     /** Keeps the fact within 8 KiB. */
     private static final int MAX_LISTED = 1024;
@@ -59,10 +65,13 @@ public final class NodeJobOffers implements JobOffers, Feature {
     private boolean writeIsDue;
     private boolean reviewIsDue;
 
+    private record Run(long id, long notedAt, long validNanos) {}
+
     /** One registration of a job at this member. */
     final class Offer {
         private final long hash;
         private Runnable review = () -> {};
+        private @Nullable Run last;
 
         private Offer(long hash) {
             this.hash = hash;
@@ -127,32 +136,60 @@ public final class NodeJobOffers implements JobOffers, Feature {
         return () -> context.loop().command(offer::close);
     }
 
-    private byte[] confirm(byte[] question) {
-        long hash = new BinaryReader("a job's hash", question).i64();
-        boolean runs = context.members().self().serving()
-                && !context.lifecycle().phase().departing()
-                && offers.stream().anyMatch(offer -> offer.hash == hash);
-        return new BinaryWriter().flag(runs).toArray();
+    @Override
+    public void noteRun(String job, long run, Duration validFor) {
+        long hash = hash(job);
+        context.loop()
+                .command(() -> offers.stream()
+                        .filter(offer -> offer.hash == hash)
+                        .forEach(offer -> offer.last = new Run(run, now(), TimeUnit.NANOSECONDS.convert(validFor))));
     }
 
-    /** A scheduler does not try again, so news that is a second old would cost a run. */
+    private long now() {
+        return context.loop().nanoTime();
+    }
+
+    private byte[] confirm(byte[] question) {
+        BinaryReader reader = new BinaryReader("a job's run", question);
+        long hash = reader.i64();
+        long run = reader.i64();
+        Offer offer =
+                offers.stream().filter(each -> each.hash == hash).findFirst().orElse(null);
+        if (offer == null
+                || !context.members().self().serving()
+                || context.lifecycle().phase().departing()) {
+            return new byte[] {NO};
+        }
+        Run last = offer.last;
+        boolean taken = last != null && last.id == run && now() - last.notedAt < last.validNanos;
+        return new byte[] {taken ? TAKEN : NOT_YET};
+    }
+
+    /** A scheduler does not try again, and the other one may be busy until it stops. So only a run that has begun counts. */
     @Override
-    public CompletableFuture<Boolean> isLeftToAnother(String job) {
+    public CompletableFuture<Boolean> isLeftToAnother(String job, long run, Duration wait) {
         long hash = hash(job);
         CompletableFuture<Boolean> result = context.promises().make();
-        context.loop().command(() -> {
-            String member = substitute(hash);
-            if (member == null) {
-                context.promises().complete(result, false);
+        context.loop().command(() -> ask(hash, run, now() + wait.toNanos(), result));
+        return result;
+    }
+
+    private void ask(long hash, long run, long deadline, CompletableFuture<Boolean> result) {
+        String member = substitute(hash);
+        if (member == null) {
+            context.promises().complete(result, false);
+            return;
+        }
+        byte[] question = new BinaryWriter().i64(hash).i64(run).toArray();
+        context.whenDone(context.request(member, CONFIRM, question), (reply, failure) -> {
+            byte answer = failure == null && reply.length > 0 ? reply[0] : NO;
+            long left = deadline - now();
+            if (answer == NOT_YET && left > 0) {
+                context.loop().schedule(() -> ask(hash, run, deadline, result), Math.min(left, ASK_AGAIN_AFTER));
             } else {
-                context.whenDone(
-                        context.request(
-                                member, CONFIRM, new BinaryWriter().i64(hash).toArray()),
-                        (answer, failure) -> context.promises()
-                                .complete(result, failure == null && answer.length > 0 && answer[0] == 1));
+                context.promises().complete(result, answer == TAKEN);
             }
         });
-        return result;
     }
 
     // ---- the other members' offers

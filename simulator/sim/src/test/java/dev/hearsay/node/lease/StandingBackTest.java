@@ -163,13 +163,14 @@ class StandingBackTest {
     }
 
     private boolean isLeftToAnother(String job) {
-        return clusters.await(offers(UNREADY).isLeftToAnother(job), ofSeconds(3));
+        return clusters.await(offers(UNREADY).isLeftToAnother(job, 1, ofSeconds(1)), ofSeconds(3));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"refuses traffic", "withdraws", "begins to leave", "loses power"})
     void schedulerDoesNotStandBackOnOldNews(String what) {
         Subscription offer = offers(READY).offer("task");
+        offers(READY).noteRun("task", 1, ofSeconds(100));
         clusters.run(ofSeconds(1));
         assertFalse(isLeftToAnother("task"));
         accept(UNREADY, false);
@@ -184,6 +185,24 @@ class StandingBackTest {
             }
             default -> clusters.powerOff(READY);
         }
+        assertFalse(isLeftToAnother("task"));
+    }
+
+    @Test
+    void schedulerStandsBackOnlyFromARunThatIsTaken() {
+        offers(READY).offer("task");
+        clusters.run(ofSeconds(1));
+        accept(UNREADY, false);
+        assertFalse(isLeftToAnother("task"));
+        offers(READY).noteRun("task", 0, ofSeconds(100));
+        assertFalse(isLeftToAnother("task"));
+
+        var waiting = offers(UNREADY).isLeftToAnother("task", 1, ofSeconds(2));
+        clusters.run(ofSeconds(1));
+        offers(READY).noteRun("task", 1, ofSeconds(5));
+        assertTrue(clusters.await(waiting, ofSeconds(1)));
+
+        clusters.run(ofSeconds(5));
         assertFalse(isLeftToAnother("task"));
     }
 
