@@ -41,6 +41,8 @@ class CallLimiterRuleTest {
             NodeLifecycle.ready NodeLeases.ready LivePartitions.loaded LoopTime.after
             NodeCooldowns.confirm Joins.join NodePool.isGone NodeConditions.examinePool
             NodeJobOffers.isLeftToAnother
+            # This posts once until the loop has answered.
+            NodeServices.refuseWhileAwaiting
             """;
 
     private final Set<JavaCodeUnit> visited = new HashSet<>();
