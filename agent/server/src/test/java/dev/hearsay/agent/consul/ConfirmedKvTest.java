@@ -26,6 +26,7 @@ class ConfirmedKvTest {
                     .join("127.0.0.1:" + reader.cluster.self().address().getPort())
                     .join()
                     .orThrow();
+            writer.cluster.ready().join();
             writer.put("kv/k", "v");
             assertEquals("v", reader.get("kv/k?raw").body());
             assertEquals(200, writer.call("DELETE", "kv/k", "").status());

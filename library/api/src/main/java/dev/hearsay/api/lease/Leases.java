@@ -47,7 +47,8 @@ import java.util.function.Consumer;
  * {@link IllegalStateException} if the member has no voters. Futures fail with {@link LeaseException} at a limit, and with
  * {@link IllegalStateException} when the member closes. A request is withdrawn if its future, or one that is chained to it, is
  * cancelled or times out first, or a {@code get} on it is interrupted. A {@code copy()} is exempt, and so is a future that only
- * waits for it, as that of {@code allOf}.
+ * waits for it, as that of {@code allOf}, or of a {@code thenCompose} whose function makes the request. Use a timed
+ * {@code tryHold} there.
  */
 public interface Leases {
     /** How long a vote for a lease lasts, and how long a voter abstains after its start, by default. */
