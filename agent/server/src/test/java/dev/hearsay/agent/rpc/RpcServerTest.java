@@ -271,7 +271,7 @@ class RpcServerTest {
             KeyReply reply = client.listKeys();
             assertEquals("1/3 nodes reported failure", reply.error());
             assertEquals(Map.of("real2", "no"), reply.messages());
-            assertEquals(Map.of("k", 1L), reply.keys());
+            assertEquals(Map.of("fingerprint:8254c329a92850f6", 1L), reply.keys());
             assertEquals(3, reply.members());
         }
     }
