@@ -8,8 +8,9 @@ final class BlockedCallback extends Error {
     private static final long serialVersionUID = 1;
 
     /** The classes between a process and its application's callback. */
-    private static final Pattern CALLERS = Pattern.compile("(java|jdk|sun)\\..*|.*\\$\\$Lambda.*"
-            + "|dev\\.hearsay\\.(api\\.|node\\.|sim\\.cluster\\.(Virtual|Supervisor\\b|Watchdog\\b)).*");
+    private static final Pattern CALLERS = Pattern.compile(
+            "(java|jdk|sun)\\..*|.*\\$\\$Lambda.*"
+                    + "|dev\\.hearsay\\.(api\\.|node\\.|sim\\.cluster\\.(Virtual|SimulatedClusters\\b|Supervisor\\b|Watchdog\\b)).*");
 
     /** The methods that call watched code. */
     private static final List<String> ENTRIES =
