@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * the file's last sync are never doubtful, because nothing shows that another member had them.
  */
 public final class OldFile implements OwnLineage.State {
+    private final long replica;
     private final StateTable table;
     private final HybridClock clock;
     private final LongSupplier ownHorizon;
@@ -56,6 +57,7 @@ public final class OldFile implements OwnLineage.State {
     private @Nullable Map<EntryId, Entry> lacking;
 
     OldFile(StateContext context, LongSupplier ownHorizon) {
+        this.replica = context.replica();
         this.table = context.table();
         this.clock = context.clock();
         this.ownHorizon = ownHorizon;
@@ -139,7 +141,9 @@ public final class OldFile implements OwnLineage.State {
 
     private void doubt(long horizon, long wallMillis) {
         for (Entry entry : table.entries().values()) {
+            // An entry from a clock that was ahead makes this process's own writes look older than the file.
             if (StateKind.isData(entry.id().kind())
+                    && entry.writer() != replica
                     && entry.holds(wallMillis)
                     && entry.time() <= Math.min(horizon, newest())
                     && (entry.time() <= synced || !ownWriters.contains(entry.writer()))) {
