@@ -14,6 +14,7 @@ import dev.hearsay.api.lease.Lease;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.service.Check;
 import dev.hearsay.api.topic.Topic;
+import dev.hearsay.core.state.StateConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -142,7 +143,9 @@ class ActivityLogTest {
     @Test
     void loopOfIgnoredWritesGetsOneWarningAndACount() {
         int refused;
-        try (Cluster a = member("a").start();
+        try (Cluster a = member("a")
+                        .state(StateConfig.DEFAULTS.withRate(100_000))
+                        .start();
                 Cluster b = member("b").start()) {
             a.join(address(b)).join().orThrow();
             a.ready().join();

@@ -90,9 +90,12 @@ class GuardStreamsOverSocketsTest {
         Nodes.awaitAlive(pair, 2);
         List<MemberEvent> events = Nodes.record(node);
         awaitGuards(pair, 1);
+        member.ready().join();
+        Await.until("it serves", () -> node.member("cut-1").orElseThrow().serving());
+        long incarnation = member.self().incarnation();
         try (Socket stranger = connect(node)) {
             // In the name of a member: it takes the place of the stream that this one has opened, if it has.
-            stranger.getOutputStream().write(StreamCodec.encode(new StreamMessage.Guard("cut-1", 7)));
+            stranger.getOutputStream().write(StreamCodec.encode(new StreamMessage.Guard("cut-1", incarnation)));
         }
         Await.until("the break is heard", () -> Nodes.stat(node, "hearsay.guards_broken") >= 1);
         Await.until("the member is looked at", () -> Nodes.stat(node, "hearsay.verifications") >= 1);

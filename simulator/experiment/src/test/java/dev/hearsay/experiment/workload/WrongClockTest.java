@@ -85,6 +85,7 @@ class WrongClockTest {
         put(0, "second");
 
         reboot(2, 0);
+        clusters.await(clusters.cluster(2).ready(), Duration.ofSeconds(30));
         assertEverywhere("second");
         run(8 * HOUR);
         assertEverywhere("second");
@@ -164,6 +165,7 @@ class WrongClockTest {
         start(3);
         put(0, "stored");
         reboot(2, -HOUR);
+        clusters.await(clusters.cluster(2).ready(), Duration.ofSeconds(30));
 
         assertTrue(await(map(2).remove("k")));
 
