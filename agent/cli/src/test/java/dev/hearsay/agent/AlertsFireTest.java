@@ -106,10 +106,10 @@ class AlertsFireTest {
             case "WorkSkipped" ->
                 simulate(pool -> {
                     State state = pool.cluster(0).state();
-                    pool.await(state.map("m", Codec.TEXT).put("k", "no number"), MINUTE);
+                    pool.await(state.memberValue("k", Codec.TEXT).set("no number"), MINUTE);
                     Codec<Long> numbers =
                             Codec.of(number -> new byte[0], bytes -> Long.valueOf(Codec.TEXT.decode(bytes)));
-                    assertEquals(Map.of(), state.map("m", numbers).all());
+                    state.memberValue("k", numbers).watch(values -> assertEquals(Map.of(), values));
                 });
             case "StateNearlyFull" -> simulate(pool -> write(pool, 80));
             case "StateFull" -> simulate(pool -> write(pool, 101));

@@ -62,7 +62,9 @@ class NotYetTest {
             try (AgentProcess agent = start("-snapshot=" + snapshot, "-join-wait=1h")) {
                 assertEverythingRefuses(agent);
                 assertEquals(200, send("GET 7474 /livez").join().statusCode());
-                assertEquals(200, send("PUT 7474 /v1/state/maps/m/own").join().statusCode());
+                assertEquals(
+                        200,
+                        send("PUT 7474 /v1/state/maps/m/own?confirm=0").join().statusCode());
 
                 peer.resume();
                 type(agent, "join", PEER);
