@@ -78,7 +78,7 @@
     <dependency>
       <groupId>org.jmdns</groupId>
       <artifactId>jmdns</artifactId>
-      <version>3.6.5</version>
+      <version>3.6.6</version>
     </dependency>
     <dependency>
       <groupId>org.msgpack</groupId>
