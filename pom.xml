@@ -72,7 +72,7 @@
 
   <properties>
     <!-- The version of everything. Readers copy it from documents and from examples/spring-orders: ReleaseTest names those that have another. -->
-    <revision>0.9.0</revision>
+    <revision>0.10.0</revision>
     <!-- The project's site and its Git repository. deploy/set-owner sets them, and the group id. -->
     <home>https://hearsay.dev</home>
     <repository.url>${home}/hearsay</repository.url>

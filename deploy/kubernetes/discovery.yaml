@@ -8,7 +8,7 @@ metadata:
   labels:
     app.kubernetes.io/name: hearsay
     app.kubernetes.io/instance: "hearsay"
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 spec:
   # A registration belongs to one agent, so a client must keep reaching that one.
   internalTrafficPolicy: Local
@@ -27,7 +27,7 @@ metadata:
   labels:
     app.kubernetes.io/name: hearsay
     app.kubernetes.io/instance: "hearsay"
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 spec:
   selector:
     app.kubernetes.io/name: hearsay
@@ -43,7 +43,7 @@ metadata:
   labels:
     app.kubernetes.io/name: hearsay
     app.kubernetes.io/instance: "hearsay"
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 spec:
   # The name resolves to all pods, also those that are not ready: they must find each other first.
   clusterIP: None
@@ -63,7 +63,7 @@ metadata:
   labels:
     app.kubernetes.io/name: hearsay
     app.kubernetes.io/instance: "hearsay"
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 spec:
   # The name resolves to the ready pods. While there is none, a new pod may start a cluster beside broken ones.
   clusterIP: None
@@ -80,7 +80,7 @@ metadata:
   labels:
     app.kubernetes.io/name: hearsay
     app.kubernetes.io/instance: "hearsay"
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
 spec:
   minReadySeconds: 10
   selector:
@@ -92,7 +92,7 @@ spec:
       labels:
         app.kubernetes.io/name: hearsay
         app.kubernetes.io/instance: "hearsay"
-        app.kubernetes.io/version: "0.9.0"
+        app.kubernetes.io/version: "0.10.0"
     spec:
       # Covers -shutdown-timeout and the end of the process.
       terminationGracePeriodSeconds: 45
@@ -107,7 +107,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: hearsay
-          image: "registry.example.com/hearsay:0.9.0"
+          image: "registry.example.com/hearsay:0.10.0"
           imagePullPolicy: IfNotPresent
           args:
             - agent

@@ -14,7 +14,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
-    <hearsay.version>0.9.0</hearsay.version>
+    <hearsay.version>0.10.0</hearsay.version>
     <!-- One of the last that bring Netty 4.1. -->
     <grpc.version>1.71.0</grpc.version>
   </properties>

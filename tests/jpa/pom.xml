@@ -17,7 +17,7 @@
 
   <properties>
     <java.version>17</java.version>
-    <hearsay.version>0.9.0</hearsay.version>
+    <hearsay.version>0.10.0</hearsay.version>
     <excludedGroups>slow</excludedGroups>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -17,7 +17,7 @@
 
   <properties>
     <java.version>17</java.version>
-    <hearsay.version>0.9.0</hearsay.version>
+    <hearsay.version>0.10.0</hearsay.version>
     <!-- Newer than the version that Boot 3.5 manages. -->
     <netty.version>4.1.142.Final</netty.version>
   </properties>

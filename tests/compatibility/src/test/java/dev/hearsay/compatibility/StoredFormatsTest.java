@@ -46,7 +46,7 @@ class StoredFormatsTest {
     @Test
     void aStateFileHasItsLineage() throws Exception {
         StoreWriter file =
-                StoreWriter.open(StoredFiles.copy("next", scratch).resolve("lineage.db"), false, Thread::new);
+                StoreWriter.open(StoredFiles.copy("0.10.0", scratch).resolve("lineage.db"), false, Thread::new);
         StoredOrigin origin = StoredOrigin.of(file.writtenBy());
         file.close().get(20, TimeUnit.SECONDS);
         OwnLineage.Stored lineage = origin.lineage();
