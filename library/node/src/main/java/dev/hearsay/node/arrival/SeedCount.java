@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * How many hosts the seeds stand for, and how many of those have answered. A member that is a seed counts itself. A name
- * without an address counts as one absent host.
+ * How many hosts the seeds stand for, and how many of those have answered. A member that is a seed counts itself once. A
+ * name without an address counts as one absent host.
  *
  * @param broken the hosts that refuse connections, while the platform lists none of their seed's members as ready
  * @param silent the addresses of the hosts that neither answer nor refuse; empty unless the platform lists nobody as ready
@@ -40,13 +40,16 @@ record SeedCount(
                 .sorted(Comparator.comparingInt(addresses -> -addresses.size()))
                 .toList();
         Set<String> seen = new HashSet<>();
+        boolean hasSelf = false;
         int answered = 0;
         int known = 0;
         int hosts = 0;
         List<String> silent = new ArrayList<>();
         for (List<SeedOutcome> seed : bySeed) {
-            List<SeedOutcome> fresh =
-                    seed.stream().filter(each -> seen.add(key(each))).toList();
+            List<SeedOutcome> fresh = withoutAliases(seed, hasSelf).stream()
+                    .filter(each -> seen.add(key(each)))
+                    .toList();
+            hasSelf |= SeedOutcome.has(fresh, SeedAnswer.SELF);
             hosts += countHosts(fresh);
             answered += countHosts(fresh.stream().filter(SeedCount::hasAnswered).toList());
             known += countHosts(fresh.stream()
@@ -80,6 +83,19 @@ record SeedCount(
         return silent.isEmpty() && 2 * (answered + broken) > hosts;
     }
 
+    /**
+     * Leaves one address of this member in each family, or none if another seed has counted the member. A loopback
+     * address beside others, as Debian gives to a host's own name, is no further host either.
+     */
+    private static List<SeedOutcome> withoutAliases(List<SeedOutcome> seed, boolean hasSelf) {
+        boolean onLoopback = seed.stream().allMatch(SeedOutcome::isOnLoopback);
+        Set<Boolean> families = new HashSet<>();
+        return seed.stream()
+                .filter(each -> onLoopback || !each.isOnLoopback() || hasAnswered(each))
+                .filter(each -> each.kind() != SeedAnswer.SELF || (!hasSelf && families.add(isIpv6(each))))
+                .toList();
+    }
+
     /** A family of addresses may be silent as a whole, if the other family accounts for every host. */
     private static List<String> silentAddresses(List<SeedOutcome> seed) {
         return countHosts(seed.stream().filter(each -> !isSilent(each)).toList()) == countHosts(seed)
@@ -89,10 +105,12 @@ record SeedCount(
 
     /** A dual-stack host has an address in both families, so the larger family of a name counts. */
     private static int countHosts(List<SeedOutcome> addresses) {
-        int ipv6 = (int) addresses.stream()
-                .filter(each -> each.result().address().startsWith("["))
-                .count();
+        int ipv6 = (int) addresses.stream().filter(SeedCount::isIpv6).count();
         return Math.max(ipv6, addresses.size() - ipv6);
+    }
+
+    private static boolean isIpv6(SeedOutcome seed) {
+        return seed.result().address().startsWith("[");
     }
 
     private static String key(SeedOutcome seed) {

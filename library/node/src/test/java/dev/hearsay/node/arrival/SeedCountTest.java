@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SeedCountTest {
-    /** Each outcome is a seed of one letter, a plus if the address has answered, and the address. */
+    /** Each outcome is a seed of one letter, a plus if the address has answered or = if this member has, and the address. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             a+10.0.0.1:1 a+[fd00::1]:1 b-10.0.0.2:1               | 1 | 2 | false
@@ -23,6 +23,14 @@ class SeedCountTest {
             a+127.0.0.1:1 a-[::1]:1 b-127.0.0.1:2                 | 1 | 2 | true
             a+127.0.0.1:1 b-127.0.0.1:2 c-                        | 1 | 3 | false
             a-                                                    | 0 | 1 | false
+            a=127.0.1.1:1 a=10.0.0.1:1 b-10.0.0.2:1               | 1 | 2 | false
+            a=127.0.1.1:1 b-10.0.0.2:1                            | 1 | 2 | false
+            a=10.0.0.1:1 a=10.1.0.1:1 b-10.0.0.2:1                | 1 | 2 | false
+            a=127.0.0.1:1 b=10.0.0.1:1 c-10.0.0.2:1               | 1 | 2 | false
+            a=10.0.0.1:1 b=[fd00::1]:1 c-10.0.0.2:1               | 1 | 2 | false
+            a=10.0.0.1:1 a-10.0.0.2:1 a=[fd00::1]:1 a-[fd00::2]:1 | 1 | 2 | false
+            a-10.0.0.1:1 a-10.0.0.2:1 a=[fd00::1]:1 a+[fd00::2]:1 | 2 | 2 | false
+            ax127.0.1.1:1 a=10.0.0.1:1 b+10.0.0.2:1 c-10.0.0.3:1  | 2 | 3 | false
             """)
     void hostCountsOnce(String outcomes, int answered, int hosts, boolean onLoopback) {
         SeedCount count = SeedCount.of(outcomes(outcomes), seed -> false);
@@ -54,10 +62,16 @@ class SeedCountTest {
     }
 
     private static SeedOutcome outcome(String text) {
-        boolean joined = text.charAt(1) == '+';
+        SeedAnswer kind = switch (text.charAt(1)) {
+            case '+' -> SeedAnswer.JOINED;
+            case '=' -> SeedAnswer.SELF;
+            case 'x' -> SeedAnswer.PORT_CLOSED;
+            default -> SeedAnswer.ABSENT;
+        };
+        boolean joined = kind == SeedAnswer.JOINED;
         return new SeedOutcome(
                 new JoinResult.Seed(text.substring(0, 1), text.substring(2), joined, 0, joined ? "" : "refused", false),
-                joined ? SeedAnswer.JOINED : text.charAt(1) == 'x' ? SeedAnswer.PORT_CLOSED : SeedAnswer.ABSENT,
+                kind,
                 true);
     }
 }
