@@ -45,6 +45,7 @@ public final class OwnLineage implements MergeRule {
     private boolean founded;
     private boolean hasMetStarters;
     private boolean hasMet;
+    private boolean hasRefusedOwnCluster;
     private Marks ids = Marks.NONE;
     private Marks seeds = Marks.NONE;
     private Marks clusterSeeds = Marks.NONE;
@@ -158,16 +159,27 @@ public final class OwnLineage implements MergeRule {
         }
         Lineage caller = call == null ? theirs : own(call);
         Lineage callee = call == null ? own(Call.ROUTINE) : theirs;
-        return Lineage.mayMerge(caller, callee) || haveMerged(claims)
-                ? null
-                : new Refusal(reason(theirs), Lineage.isFinal(caller, callee));
+        if (Lineage.mayMerge(caller, callee) || haveMerged(claims)) {
+            return null;
+        }
+        hasRefusedOwnCluster |= theirs.stage() == Stage.SETTLED && ids.overlaps(theirs.ids());
+        return new Refusal(reason(theirs), Lineage.isFinal(caller, callee));
+    }
+
+    /**
+     * Returns whether the state file's cluster has answered, although the changed seeds have not led to it. Only the
+     * operator knows whether the host has left that cluster.
+     */
+    public boolean isBetweenClusters() {
+        return hasRefusedOwnCluster && hasMoved();
     }
 
     private String reason(Lineage theirs) {
         if (stage() == Stage.MOVED || theirs.stage() == Stage.MOVED) {
             return (stage() == Stage.MOVED ? "this" : "that")
                     + " member's seeds have changed, and have not led to the cluster that its state file is from."
-                    + " Correct its seeds, or remove its state file. To take the file's data along, use 'hearsay join'";
+                    + " Correct its seeds, keeping one of the old ones until all members have the new ones,"
+                    + " or remove its state file. To take the file's data along, use 'hearsay join'";
         }
         return "the members are from different clusters, and do not have the same seeds. A host may have moved, or a"
                 + " seed's address may be reused. Correct the seeds. To merge the clusters, use 'hearsay join'";

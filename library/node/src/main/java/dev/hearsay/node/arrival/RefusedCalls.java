@@ -2,6 +2,7 @@ package dev.hearsay.node.arrival;
 
 import dev.hearsay.api.Condition;
 import dev.hearsay.core.Event;
+import dev.hearsay.core.membership.OwnLineage;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.join.SeedOutcome;
 import dev.hearsay.node.runtime.ConditionKind;
@@ -48,13 +49,17 @@ final class RefusedCalls {
         }
     }
 
-    /** Returns the seeds' outcomes, and those refusals. */
-    List<SeedOutcome> beside(List<SeedOutcome> seeds) {
+    /** Returns the seeds' outcomes, and those refusals, and the one between a member with new seeds and its own cluster. */
+    List<SeedOutcome> beside(List<SeedOutcome> seeds, OwnLineage lineage) {
+        List<SeedOutcome> all = new ArrayList<>(seeds);
+        if (lineage.isBetweenClusters()) {
+            all.add(SeedOutcome.unresolved("the state file", "its cluster still runs")
+                    .withKind(SeedAnswer.REFUSED_MOVE));
+        }
         if (loop.snapshot().live() > 1 || lifecycle.remembered().wasAlone()) {
-            return seeds;
+            return all;
         }
         boolean mergeRefused = mergeRefusedAt != null && loop.nanoTime() - mergeRefusedAt <= RECENT_NANOS;
-        List<SeedOutcome> all = new ArrayList<>(seeds);
         for (ConditionKind kind : KINDS) {
             Condition call = loop.conditions().findWithin(kind, RECENT_NANOS);
             if (call != null && (kind != ConditionKind.FOREIGN_CLUSTER || mergeRefused)) {

@@ -204,7 +204,8 @@ final class Search {
         Fetch merged = merge.slowest(survey.sources());
         return new Evidence(
                 rule,
-                refusedCalls.beside(seeds),
+                refusedCalls.beside(
+                        seeds, context.feature(NodeSharedState.class).lineage()),
                 asking || lifecycle.isHeld() || joins.doubtsFailure(),
                 survey.answers(),
                 fromReady.furthest(),

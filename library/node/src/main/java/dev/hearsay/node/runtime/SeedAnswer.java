@@ -23,6 +23,11 @@ public enum SeedAnswer {
             "the cluster refuses this member's transport", "give it the cluster's transport and TLS settings"),
     /** It has sent a refusal, such as for another datacenter. */
     REFUSED_POLICY("the cluster refuses this member's settings", "give it the cluster's settings"),
+    /** A member of the state file's cluster has answered, but not as one of the changed seeds. */
+    REFUSED_MOVE(
+            "this member's seeds have changed, and do not lead to the running cluster that its state file is from",
+            "keep one of the old seeds until all members have the new ones, or use 'hearsay join'."
+                    + " If the host has left that cluster, remove the state file"),
     /** This member has refused a call. Either side may be the misconfigured one. */
     REFUSED_CALLER(
             "this member and a caller differ in key or settings",

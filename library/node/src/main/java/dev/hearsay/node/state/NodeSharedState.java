@@ -14,6 +14,7 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.core.membership.OwnLineage;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.HybridClock;
@@ -142,6 +143,11 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     /** Lets the member merge whole with any cluster, however old its file is. For members that meet only now and then. */
     public void mergeWithAnyCluster() {
         context.loop().command(() -> core.lineage().end());
+    }
+
+    /** On the loop: returns what the member knows of the cluster that it comes from. */
+    public OwnLineage lineage() {
+        return core.lineage();
     }
 
     /** Lets the member confirm the writes and cooldowns of other members, and keep their tickets. */

@@ -345,6 +345,30 @@ class ClusterMergesTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"n1, false", "n1, true", "n1 n4 n5, false", "n1 n4 n5, true"})
+    void memberWhoseNewSeedsMissItsRunningClusterWaitsForTheOperator(String seeds, boolean joins) {
+        try (SimulatedClusters pool = pool(1)) {
+            Hosts hosts = new Hosts(pool).start("n0", 0, 1, 2).put(0, "a").stop(1);
+            Cluster changed = pool.restart(1);
+            BootstrapWaits.DEFAULT.applyTo(changed);
+            changed.seeds(Seeds.of(seeds.split(" ")));
+            var unused = ((NodeCluster<?>) changed).rejoin(List.of("n2"));
+            hosts.run(ofMinutes(5));
+
+            String reason = changed.lifecycle().reason();
+            assertTrue(reason.contains("do not lead to the running cluster"), reason);
+
+            if (joins) {
+                hosts.join(1, "n0");
+            } else {
+                hosts.stop(1).start("n0 " + seeds, 1).put(1, "a").stop(1).start(seeds, 1);
+            }
+            hosts.run(ofMinutes(1));
+            assertEquals("n0 n1 n2: a", hosts.view(1));
+        }
+    }
+
     /** Production's seed n4 has gone to staging, which runs or has just stopped. Then production returns from a power cut. */
     @ParameterizedTest
     @CsvSource({"n0 n1 n4, 2, true", "n0 n1 n4, 2, false", "n0 n4, 1, true"})
