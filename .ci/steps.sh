@@ -34,7 +34,8 @@ simulate() {
         cp --parents hearsay deploy/packaging/lib/launch.sh agent/cli/target/hearsay.jar "$copy"
         touch "$logs/simulator.copied"
     fi
-    at_lowest_priority "$copy/hearsay" sim fuzz -out=target/findings "$@"
+    mkdir -p target/findings
+    at_lowest_priority "$copy/hearsay" sim fuzz "-out=$(mktemp -d target/findings/XXXXXX)" "$@"
 }
 
 # begin CHECK [STEP...]: chooses the steps, by default all.
