@@ -74,9 +74,9 @@ final class Absences {
         byName.put(member.name(), new Absence(member.address(), state, now + marginNanos, loss, null));
     }
 
-    /** Takes an older member's word that a member has failed. */
-    void onTold(String name, Address address, long now) {
-        byName.putIfAbsent(name, new Absence(address, State.FAILED, now + marginNanos, null, null));
+    /** Takes an older member's word that a member has failed, and when. */
+    void onTold(String name, Address address, long failedAt) {
+        byName.putIfAbsent(name, new Absence(address, State.FAILED, failedAt + marginNanos, null, null));
     }
 
     /** Makes these members one loss, which another member has in doubt. */
@@ -165,7 +165,10 @@ final class Absences {
                 (name, each) -> each.loss() != null && live >= each.loss().size() ? each.closedAt(now) : each);
     }
 
-    /** Returns the members of the losses in doubt, each with the size of the cluster that its loss began in. */
+    /**
+     * Returns the members of the losses in doubt, each with the size of the cluster that its loss began in. That size is
+     * at least this member and the lost ones, who may have joined after the loss began.
+     */
     Map<String, Integer> inDoubt(boolean nobodyAnswers, long now) {
         Map<Loss, Integer> lost = new LinkedHashMap<>();
         byName.values().stream()
@@ -176,7 +179,7 @@ final class Absences {
         byName.forEach((name, absence) -> {
             Loss loss = absence.loss();
             if (loss != null && (2 * lost.getOrDefault(loss, 0) >= loss.size() || loss.equals(unanswered))) {
-                doubted.put(name, loss.size());
+                doubted.put(name, Math.max(loss.size(), lost.getOrDefault(loss, 0) + 1));
             }
         });
         return doubted;

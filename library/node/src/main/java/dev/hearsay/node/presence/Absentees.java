@@ -86,7 +86,8 @@ final class Absentees {
             unlisted.put(absentee.name(), new Unlisted(told, now + Math.max(known.until - now, left)));
         } else if (unlisted.size() < Absentee.MAX_COUNT) {
             unlisted.put(absentee.name(), new Unlisted(absentee, now + left));
-            absences.onTold(absentee.name(), absentee.address(), now);
+            long age = Math.max(0, context.setup().config().reapFailedAfterNanos() - left);
+            absences.onTold(absentee.name(), absentee.address(), now - age);
             if (!absentee.dropped()) {
                 log.info(
                         "member '{}' learns that '{}' at {} is silent and may still run",

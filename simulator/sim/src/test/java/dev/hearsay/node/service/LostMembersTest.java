@@ -256,6 +256,35 @@ class LostMembersTest {
         assertEquals(names(far), inJava("web"));
     }
 
+    /** n0 has lost its partner n1. Then n2 joins, and so do the two that are cut off from them. */
+    @ParameterizedTest(name = "joins {0} s after the first loss, cut {1} s later")
+    @CsvSource({"2,1", "2,6", "8,1", "150,1", "150,30"})
+    void theEarlierLossOfOneOfAPairDoesNotMakeASplitLookLikeACrash(int joinAfter, int cutAfter) {
+        growAfterALoss(joinAfter);
+        pool.run(ofSeconds(cutAfter)).partition(List.of(0, 2), List.of(3, 4));
+        for (int tick = 0; tick < 300; tick++) {
+            pool.run(ofMillis(200));
+            assertEquals(List.of("n0"), inJava("n0"), "at " + pool.now());
+        }
+    }
+
+    @Test
+    void aCrashSoonAfterAJoinIsNoPartOfAnOldLoss() {
+        growAfterALoss(150);
+        pool.run(ofSeconds(1)).crash(0).run(ofMinutes(1));
+        assertEquals(List.of(), atAgent("n0", any -> true));
+    }
+
+    private void growAfterALoss(int seconds) {
+        pool = SimulatedClusters.of(5).seed(1).start();
+        join(1);
+        offer(0, "n0");
+        pool.run(ofSeconds(5)).powerOff(1).run(ofSeconds(seconds));
+        IntStream.range(2, 5).forEach(node -> pool.cluster(node).seeds(Seeds.of(pool.address(0))));
+        caller = pool.cluster(4);
+        pool.await(caller.ready(), ofMinutes(1));
+    }
+
     @Test
     void aNewcomerOnTheLargerSideDropsTheOtherSide() {
         start(3, 2);
