@@ -285,6 +285,9 @@ public final class SharedState {
         } else if (write instanceof Write.CounterAdd || write instanceof Write.SetAdd) {
             entries.forEach(shares::onAdded);
         }
+        if (!entries.isEmpty() && StateKind.isData(entries.get(0).id().kind())) {
+            handoff.onGiven();
+        }
         if (withheld != null && spreading.withhold(entries, now)) {
             withheld.addAll(entries);
             put(entries, StateFrame.Pushed.OLD, now, out);

@@ -186,6 +186,11 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
                 || (context.lifecycle().hasBootstrappedUnasked() && joins.hasMissedCluster());
     }
 
+    /** Returns whether this process has never been ready, and has never met another member. */
+    public boolean hasMetNobody() {
+        return !context.lifecycle().hasArrived() && !joins.hasHadCompany();
+    }
+
     @Override
     public void onEvents(List<Event> events) {
         if (search != null && !search.isOver()) {

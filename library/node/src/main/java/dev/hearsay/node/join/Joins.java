@@ -293,6 +293,11 @@ public final class Joins {
         return loop.snapshot().live() <= 1 && (underWay() || search.isAsking());
     }
 
+    /** Returns whether this process has ever listed another member as live. */
+    public boolean hasHadCompany() {
+        return hadCompany;
+    }
+
     /** On the loop: returns whether the member has learned its cluster from none of its seeds. One that is a seed may be the first of its cluster. */
     public boolean hasMissedCluster() {
         return (!hadCompany || orphaned)

@@ -26,7 +26,7 @@ record Evidence(Own own, Search search, Others others) {
     /** The most valuable thing in the shared state that no successor has confirmed. */
     enum Data {
         NONE,
-        /** Deletions, expired values, or Hearsay's own records. */
+        /** Deletions, expired values, Hearsay's own records, or a state file that this process has only read. */
         TRACES,
         VALUES,
         UNCONFIRMED_WRITES

@@ -69,6 +69,11 @@ public final class Losses implements Feature {
         if (outcome == Succession.LOST) {
             logLoss();
             logSilent(context.feature(NodePresence.class).absentees());
+        } else if (stored && writes > 0 && outcome == Succession.DONE) {
+            log.warn(
+                    "member '{}' stops with writes that may be only in its state file. They reach the cluster if a member starts with that file and joins (writes: {})",
+                    context.name(),
+                    writes);
         } else if (!stored && entries > 0 && state.hasStore()) {
             log.warn(
                     "member '{}' leaves with the only copy of the shared state: no member stays, and its state file is failing or gone. What the file lacks is lost, unless another member has stored it",

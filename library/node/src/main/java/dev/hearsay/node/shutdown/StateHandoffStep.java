@@ -155,10 +155,18 @@ final class StateHandoffStep {
         if (core.hasReceipt() || !core.hasData()) {
             return Data.NONE;
         }
+        if (hasOnlyReadItsFile()) {
+            return Data.TRACES;
+        }
         if (core.hasUnconfirmedWrites()) {
             return Data.UNCONFIRMED_WRITES;
         }
         return values().findAny().isPresent() ? Data.VALUES : Data.TRACES;
+    }
+
+    /** Nobody counts on the copies of such a process, and its stop leaves all data where it was before its start. */
+    private boolean hasOnlyReadItsFile() {
+        return state.isStored() && context.feature(NodeArrival.class).hasMetNobody() && !core.wasGivenData();
     }
 
     private Stream<Entry> values() {

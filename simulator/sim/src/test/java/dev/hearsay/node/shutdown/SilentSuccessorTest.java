@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
@@ -178,6 +179,54 @@ class SilentSuccessorTest {
                 .onRelease(Codec.TEXT, held::remove)
                 .build();
         pool.run(ofSeconds(5));
+    }
+
+    @ParameterizedTest(name = "writes: {0}")
+    @CsvSource({"false", "true"})
+    void processThatNeverFindsItsClusterReportsOnlyItsOwnWrites(boolean writes) {
+        write(2);
+        assertFalse(stop(2, ofSeconds(5)).lostData());
+        pool.isolate(2);
+        restartUnready(2);
+        pool.run(ofSeconds(45));
+        if (writes) {
+            var unused = orders(2).put("late", "paid");
+            pool.run(ofSeconds(1));
+        }
+        assertEquals(writes, stop(2, ofSeconds(25)).lostData());
+    }
+
+    /** A file does not show whether its last writes were handed off. */
+    @Test
+    void unconfirmedWritesOfAnEarlierProcessAreCountedButNotLostAgain() {
+        pool.isolate(2);
+        write(2);
+        assertTrue(stop(2, ofSeconds(25)).lostData());
+        restartUnready(2);
+        pool.run(ofSeconds(45));
+
+        ShutdownReport report = stop(2, ofSeconds(25));
+        assertEquals(files ? 1 : 0, report.unconfirmedWrites());
+        assertFalse(report.lostData());
+    }
+
+    /** n0 may take the new process of n2 for the old one. */
+    @Test
+    void writeThatIsHandedToAProcessWithoutAClusterIsReportedByOneOfThem() {
+        write(2);
+        pool.run(ofSeconds(5));
+        stop(1, ofSeconds(5));
+        pool.crash(2);
+        restartUnready(2);
+        write(0);
+        boolean reported = stop(0, ofSeconds(25)).lostData();
+        pool.run(ofSeconds(45));
+        assertTrue(reported || stop(2, ofSeconds(25)).lostData());
+    }
+
+    private void restartUnready(int node) {
+        pool.restart(node).lifecycle().bootstrap(Bootstrap.NEVER);
+        pool.cluster(node).seeds(Seeds.of(pool.address(1)));
     }
 
     @Test

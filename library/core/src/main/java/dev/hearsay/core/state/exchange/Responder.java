@@ -124,6 +124,7 @@ public final class Responder {
     }
 
     private StateExchange onOffer(List<Entry> entries, int hops, long now, Outbox out) {
+        handoff.onGiven();
         int refusals = context.merging().refusals();
         context.receiver().receive(entries, hops, now, out);
         return reply(List.of(), handoff.begun() || context.merging().refusals() != refusals, false, now);

@@ -93,6 +93,7 @@ public final class StateHandoff {
     private boolean asked;
 
     private boolean receipt;
+    private boolean given;
 
     /** Whether one successor has everything, and the node looks for the second. */
     private boolean second;
@@ -349,6 +350,16 @@ public final class StateHandoff {
     /** Returns whether a member that stays has confirmed everything. */
     public boolean hasReceipt() {
         return receipt;
+    }
+
+    /** Notes a write of the application, or an offer of another member, listed or not. */
+    public void onGiven() {
+        given = true;
+    }
+
+    /** Returns whether anybody has {@linkplain #onGiven given} this process data, and so may count on its copies. */
+    public boolean wasGivenData() {
+        return given;
     }
 
     /** Counts another member's fetch from this node as progress. */
