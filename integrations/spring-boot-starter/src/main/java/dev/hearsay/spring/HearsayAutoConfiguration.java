@@ -26,7 +26,13 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration(before = ApplicationAvailabilityAutoConfiguration.class)
 @ConditionalOnHearsay
 @EnableConfigurationProperties(HearsayProperties.class)
-@Import({ListenerConfiguration.class, JobStart.class, ShedLockConfiguration.class, SeedTableConfiguration.class})
+@Import({
+    ListenerConfiguration.class,
+    JobStart.class,
+    ShedLockConfiguration.class,
+    LockProviderCheck.class,
+    SeedTableConfiguration.class
+})
 public final class HearsayAutoConfiguration {
     HearsayAutoConfiguration(Environment environment) {
         new UnknownProperties().refuse(environment);

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockConfigurationExtractor;
 import org.jspecify.annotations.Nullable;
@@ -147,18 +148,23 @@ final class ScheduledLocks implements ApplicationListener<ContextRefreshedEvent>
         if (locks == null || !event.getApplicationContext().equals(context)) {
             return;
         }
-        Map<String, List<Task>> schedules = schedules();
-        for (String name : context.getBeanFactory().getSingletonNames()) {
-            Object bean = context.getBeanFactory().getSingleton(name);
-            if (bean != null) {
-                scheduledMethods(bean)
-                        .forEach(task -> offer(task, schedules.getOrDefault(task.toString(), List.of()), locks));
-            }
+        Map<String, List<Task>> schedules = schedules(context);
+        for (ScheduledMethodRunnable task : scheduledMethods(context)) {
+            lockOf(task, locks)
+                    .ifPresent(lock -> offer(task, schedules.getOrDefault(task.toString(), List.of()), lock));
         }
     }
 
+    /** Returns the {@code @Scheduled} methods that ShedLock can lock. */
+    static List<ScheduledMethodRunnable> scheduledMethods(ConfigurableApplicationContext context) {
+        return Stream.of(context.getBeanFactory().getSingletonNames())
+                .flatMap(name -> Stream.ofNullable(context.getBeanFactory().getSingleton(name)))
+                .flatMap(bean -> methodsOf(bean).stream())
+                .toList();
+    }
+
     /** Returns the schedules of each method. Spring hides a task's method, but a task's text is that of its runnable. */
-    private Map<String, List<Task>> schedules() {
+    static Map<String, List<Task>> schedules(ConfigurableApplicationContext context) {
         return context.getBeanProvider(ScheduledTaskHolder.class).stream()
                 .flatMap(holder -> holder.getScheduledTasks().stream())
                 .map(ScheduledTask::getTask)
@@ -174,7 +180,7 @@ final class ScheduledLocks implements ApplicationListener<ContextRefreshedEvent>
         return task instanceof IntervalTask interval ? "[" + interval.getIntervalDuration() + "]" : "";
     }
 
-    private static List<ScheduledMethodRunnable> scheduledMethods(Object bean) {
+    private static List<ScheduledMethodRunnable> methodsOf(Object bean) {
         // ShedLock locks only the methods of proxies.
         if (!AopUtils.isAopProxy(bean)) {
             return List.of();
@@ -191,19 +197,21 @@ final class ScheduledLocks implements ApplicationListener<ContextRefreshedEvent>
                 .isEmpty();
     }
 
-    private void offer(ScheduledMethodRunnable task, List<Task> schedules, LockConfigurationExtractor locks) {
-        Optional<String> lock;
+    static Optional<String> lockOf(ScheduledMethodRunnable task, LockConfigurationExtractor locks) {
         try {
-            lock = locks.getLockConfiguration(task).map(LockConfiguration::getName);
+            return locks.getLockConfiguration(task).map(LockConfiguration::getName);
         } catch (RuntimeException e) {
             log.debug("The lock of {} is invalid, which each of its runs reports", task, e);
-            return;
+            return Optional.empty();
         }
-        lock.ifPresent(names::checkSharing);
+    }
+
+    private void offer(ScheduledMethodRunnable task, List<Task> schedules, String lock) {
+        names.checkSharing(lock);
         String schedule = schedules.stream().map(ScheduledLocks::schedule).collect(joining());
-        if (lock.isPresent() && !schedule.isEmpty()) {
-            String job = schedule + cluster.leases().group() + " " + names.of(lock.get());
-            jobs.computeIfAbsent(lock.get(), same -> new ConcurrentHashMap<>())
+        if (!schedule.isEmpty()) {
+            String job = schedule + cluster.leases().group() + " " + names.of(lock);
+            jobs.computeIfAbsent(lock, same -> new ConcurrentHashMap<>())
                     .put(task.getMethod().getName(), new Job(job, schedules));
             cluster.feature(JobOffers.class).offer(job);
         }

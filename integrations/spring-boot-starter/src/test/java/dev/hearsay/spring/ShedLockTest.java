@@ -8,6 +8,7 @@ import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.spring.join.TestIsolation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -139,6 +140,40 @@ class ShedLockTest {
                 .withPropertyValues("hearsay.voters=x,y,z")
                 .withClassLoader(new FilteredClassLoader("net.javacrumbs"))
                 .run(context -> assertThat(context).hasNotFailed().doesNotHaveBean("hearsayLockProvider"));
+    }
+
+    private static ApplicationContextRunner withReport(Class<?> configuration) {
+        return Contexts.runner()
+                .withUserConfiguration(configuration)
+                .withBean(Report.class, () -> new Report(new AtomicInteger(), new CountDownLatch(0)));
+    }
+
+    @Test
+    void aScheduledLockWithoutAProviderFailsTheStart() {
+        withReport(Scheduling.class)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContainingAll("Report.run", "hearsay.voters", "hearsay.shedlock=claims"));
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableSchedulerLock(defaultLockAtMostFor = "1ms")
+    static class NoScheduling {}
+
+    @Test
+    void anApplicationThatWorksWithoutTheStartersProviderStarts() {
+        LockProvider own = configuration -> Optional.empty();
+        ApplicationContextRunner locking = withReport(Scheduling.class);
+        new ApplicationContextRunner().withBean(LockProvider.class, () -> own).run(parent -> {
+            for (ApplicationContextRunner runner : List.of(
+                    Contexts.runner().withUserConfiguration(Scheduling.class),
+                    withReport(NoScheduling.class),
+                    locking.withBean(LockProvider.class, () -> own),
+                    locking.withInitializer(child -> child.setParent(parent)),
+                    locking.withInitializer(test -> TestIsolation.apply(test.getEnvironment(), "a")))) {
+                runner.run(context -> assertThat(context).hasNotFailed());
+            }
+        });
     }
 
     @Test
