@@ -47,6 +47,7 @@ final class JoinGate {
         this.waits = mode == Bootstrap.NEVER || (expectsOthers && (mode != Bootstrap.ALWAYS || !wait.isZero()));
         new BootstrapWaits(waits ? wait : Duration.ZERO, Duration.ZERO, "join_wait", false).applyTo(cluster);
         this.untilSeeded = expectsOthers ? node.hold() : () -> {};
+        node.limitEarlyWrites();
         node.bootstrap(mode);
         var unused = node.ready();
         if (waits) {

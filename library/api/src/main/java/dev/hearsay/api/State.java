@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * store if it has one. It completes with one copy only if there is no other member, all others have ended, the partner of a pair
  * has been declared failed, or all others refuse it for lack of room or disk. Facts and the writes of
  * {@code confirmedBy(0)} wait for no copy. While this member writes faster than it may send, a write
- * completes later, which slows a caller that waits. It fails with
+ * completes later, which slows a caller that waits. While this member looks for its cluster, a write waits, and its timeout
+ * does not run unless a {@linkplain Lifecycle#hold hold} is open or the cluster refuses the member. It fails with
  *
  * <ul>
  *   <li>{@link UnconfirmedWriteException} if no other member has confirmed anything for 10 s, or at once if too many
@@ -288,7 +289,7 @@ public interface State {
 
         /**
          * Adds an amount, which may be negative. Completes with the new value on this member. A member that lacks its cluster's
-         * data counts the amount too, but waits for that data, and fails with {@link UnconfirmedWriteException} after 10 s.
+         * data counts the amount too, but waits for that data.
          */
         default CompletableFuture<Long> add(long amount) {
             return add(amount, Duration.ZERO);

@@ -44,7 +44,8 @@ public interface Topic<T> {
      *
      * <p>The future fails with {@link java.util.concurrent.TimeoutException} after
      * {@link dev.hearsay.api.message.MessageConfig#timeout()}: the message may still arrive. That time is up to 30 s
-     * longer while this member joins or a subscriber catches up, and shorter during a shutdown.
+     * longer while this member joins or a subscriber catches up, and shorter during a shutdown. Like the timeout of a
+     * {@linkplain dev.hearsay.api.State write}, it does not run while this member looks for its cluster.
      *
      * <p>The future fails with {@link dev.hearsay.api.message.OverloadedException} if too many bytes are unconfirmed or
      * too many topics are in use: nothing was published. It fails with {@link IllegalStateException} once the member

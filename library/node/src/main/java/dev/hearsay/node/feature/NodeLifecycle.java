@@ -72,6 +72,7 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     private volatile Outcome outcome = Outcome.NEVER_SEARCHED;
     private Bootstrap mode = Bootstrap.AUTO;
     private volatile Remembered remembered = Remembered.NOTHING;
+    private volatile boolean limitsEarlyWrites;
     private int holds;
     private @Nullable BooleanSupplier lastStep;
     private boolean bootstrappedUnasked;
@@ -204,6 +205,21 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
 
     public ReadGate reads() {
         return reads;
+    }
+
+    /** Lets early writes and publishes time out, for an agent, whose remote clients need an answer. */
+    public void limitEarlyWrites() {
+        limitsEarlyWrites = true;
+    }
+
+    /**
+     * Returns whether the timeouts of writes and publishes have yet to begin, because the member is looking for its cluster.
+     * They do run during a hold, which the waiting caller may be the one to close, and while a cluster refuses
+     * the member.
+     */
+    public synchronized boolean suspendsTimeouts() {
+        boolean refused = obstacle != null && obstacle.cause() == Obstacle.Cause.REFUSAL;
+        return phase.arriving() && !reads.isOpen() && holds == 0 && !refused && !limitsEarlyWrites;
     }
 
     /** Comes before each call whose result waits for the join, because the caller may block the thread that would begin it. */

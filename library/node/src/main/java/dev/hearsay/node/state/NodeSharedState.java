@@ -29,6 +29,7 @@ import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NoDataYet;
 import dev.hearsay.node.request.Requests;
+import dev.hearsay.node.runtime.CallLimiter;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.HeapBudget;
 import dev.hearsay.node.state.confirm.ConfirmQueue;
@@ -497,25 +498,37 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     }
 
     /**
-     * Like the other, for a write, which waits for the data no longer than for a copy. If the member closes first, the
+     * Like the other, for a write, which waits for the data as long as it would for a copy. If the member closes first, the
      * failure says that the write may have been applied.
      */
     <T> CompletableFuture<T> onceReadable(CompletableFuture<?> write, Supplier<T> answer) {
         CompletableFuture<T> result = context.promises().makeForWrite();
         long deadline =
                 context.loop().nanoTime() + Confirmation.SECOND_COPY.timeout().toNanos();
-        Runnable giveUp = () -> {
-            if (!isReadable()) {
-                context.promises().fail(result, NoDataYet.withoutTotal());
-            }
-        };
         context.whenDone(write, (done, failure) -> {
-            if (failure == null) {
-                context.loop()
-                        .schedule(giveUp, Math.max(0, deadline - context.loop().nanoTime()));
+            if (failure == null && !isReadable()) {
+                if (context.promises().admitUntil(result, CallLimiter.Kind.WAIT, 0)) {
+                    giveUpTotal(result, Math.max(0, deadline - context.loop().nanoTime()));
+                } else {
+                    context.promises().fail(result, NoDataYet.withoutTotal());
+                }
             }
         });
         return onceReadable(write, result, answer);
+    }
+
+    private void giveUpTotal(CompletableFuture<?> result, long afterNanos) {
+        Runnable check = () -> {
+            if (result.isDone() || isReadable()) {
+                return;
+            }
+            if (context.lifecycle().suspendsTimeouts()) {
+                giveUpTotal(result, Confirmation.SECOND_COPY.timeout().toNanos());
+            } else {
+                context.promises().fail(result, NoDataYet.withoutTotal());
+            }
+        };
+        context.loop().schedule(check, afterNanos);
     }
 
     /** See {@link State#caughtUp()}. */

@@ -40,10 +40,14 @@ final class Confirmations {
     }
 
     void await(long sequence, Topics.Outcome outcome) {
+        pending.add(beginNow(sequence, outcome));
+        setTimer();
+    }
+
+    private Pending beginNow(long sequence, Topics.Outcome outcome) {
         long now = loop.nanoTime();
         long deadline = now + timeout.toNanos() + (directory.isComplete() ? 0 : EXTRA_NANOS);
-        pending.add(new Pending(sequence, now, deadline, outcome));
-        setTimer();
+        return new Pending(sequence, now, deadline, outcome);
     }
 
     /** A shutdown postpones nothing, because a callback that waits for its publish holds up the handoff. */
@@ -90,6 +94,12 @@ final class Confirmations {
 
     private void expire() {
         cancelTimer = null;
+        if (directory.suspendsTimeouts()) {
+            for (int left = pending.size(); left > 0; left--) {
+                Pending batch = pending.remove();
+                pending.add(beginNow(batch.sequence, batch.outcome));
+            }
+        }
         Pending oldest = pending.peek();
         if (oldest != null && nanosLeft(oldest) <= 0) {
             while (!pending.isEmpty() && nanosLeft(pending.element()) <= 0) {

@@ -116,6 +116,11 @@ public final class Directory {
         return context.lifecycle().hasArrived();
     }
 
+    /** Returns whether a publish waits for the member to find its cluster, however long that takes. */
+    boolean suspendsTimeouts() {
+        return context.lifecycle().suspendsTimeouts();
+    }
+
     void whenComplete(Runnable action) {
         context.lifecycle().when(this::isComplete, action);
     }

@@ -170,7 +170,8 @@ class EarlyReadsTest {
     }
 
     @Test
-    void earlyAdditionCountsButFailsWithoutItsTotal() {
+    void earlyAdditionAtAnAgentCountsButFailsWithoutItsTotal() {
+        newcomer.feature(NodeLifecycle.class).limitEarlyWrites();
         CompletableFuture<Long> total =
                 newcomer.state().confirmedBy(0).counter("counter").add(1);
         clusters.run(ofSeconds(9));
@@ -227,15 +228,14 @@ class EarlyReadsTest {
                 flags(newcomer).putAll(Map.of("b", "off")),
                 early.set("set", Codec.TEXT).add("b"),
                 register(early).set("b"));
-        assertInstanceOf(
-                UnconfirmedWriteException.class,
-                assertThrows(CompletionException.class, () -> clusters.await(writes, ofMinutes(1)))
-                        .getCause());
+        clusters.run(ofMinutes(1));
+        assertFalse(writes.isDone());
         early.memberValue("load", Codec.TEXT).set("b").join();
         early.memberValue("load", Codec.TEXT).remove().join();
 
         letTheNewcomerIn();
 
+        writes.join();
         State elder = clusters.cluster(0).state();
         assertEquals("off", flags(clusters.cluster(0)).get("b"));
         assertTrue(elder.set("set", Codec.TEXT).contains("b"));

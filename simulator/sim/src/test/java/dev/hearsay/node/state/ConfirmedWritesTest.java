@@ -442,9 +442,13 @@ class ConfirmedWritesTest {
     @Test
     void memberThatIsStillJoiningDoesNotConfirmAlone() {
         pool = SimulatedClusters.of(2).seed(1).seeds(0).start().pause(0);
-        assertUnconfirmed(
-                "this member has not joined its cluster yet",
-                map(at(1).confirmedByAll(ofSeconds(1))).put("k", "v"));
+        var write = map(at(1).confirmedByAll(ofSeconds(1))).put("k", "v");
+        pool.run(ofSeconds(5));
+        assertFalse(write.isDone());
+        pool.resume(0);
+        await(write);
+        await(pool.cluster(0).ready());
+        assertEquals("v", map(at(0)).get("k"));
     }
 
     @Test

@@ -17,6 +17,7 @@ import dev.hearsay.api.State;
 import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
@@ -173,13 +174,14 @@ class SecondCopyTest {
 
     @ParameterizedTest
     @CsvSource({"false, false", "true, false", "false, true"})
-    void additionFailsAfterTenSecondsWithoutATotalAndStillCounts(boolean optsOut, boolean hasCompany) {
+    void additionAtAnAgentFailsAfterTenSecondsWithoutATotalAndStillCounts(boolean optsOut, boolean hasCompany) {
         start(SimulatedClusters.of(5).seed(1).seeds(0, 1, 2, 3, 4).bootstrapWaits());
         List.of(0, 1).forEach(node -> pool.terminate(node).join());
         pool.isolate(0, 1).restart(0);
         if (hasCompany) {
             pool.restart(1);
         }
+        pool.cluster(0).feature(NodeLifecycle.class).limitEarlyWrites();
         Duration began = pool.run(ofSeconds(20)).now();
 
         assertFalse(

@@ -200,15 +200,10 @@ public final class ConfirmQueue {
             running++;
             runningBytes += batch.bytes;
             Onward onward = onward(batch, now);
-            confirmations.startWrites(
-                    confirmation.quorum(),
-                    List.copyOf(batch.entries.values()),
-                    onward,
-                    since + confirmation.timeout().toNanos(),
-                    problem -> {
-                        giveToExchanges(batch.entrusted, problem == null && onward == Onward.RELAY);
-                        end(batch, now, problem);
-                    });
+            confirmations.startWrites(confirmation, List.copyOf(batch.entries.values()), onward, since, problem -> {
+                giveToExchanges(batch.entrusted, problem == null && onward == Onward.RELAY);
+                end(batch, now, problem);
+            });
         }
 
         private void end(Batch batch, long startedAt, @Nullable String problem) {

@@ -12,6 +12,7 @@ import dev.hearsay.node.state.transfer.LocalReplica;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,9 @@ public final class Confirmations {
     /** How long the last confirmation took, unless no round has been open since. */
     private long lastReplyNanos;
 
+    /** When a round last found the timeouts of writes suspended, or else when this object was made. */
+    private long suspendedAt;
+
     private boolean ticking;
 
     /** Hears how a round has ended. */
@@ -55,6 +59,7 @@ public final class Confirmations {
     public Confirmations(FeatureContext context, LocalReplica state, @Nullable StateStore store) {
         this.context = context;
         this.exchange = new EntryExchange(context, state, store);
+        this.suspendedAt = context.loop().nanoTime();
     }
 
     /** Lets the member confirm the entries of other members. */
@@ -71,12 +76,18 @@ public final class Confirmations {
      * @param deadline on the loop's clock
      */
     public void start(Quorum quorum, List<Entry> entries, @Nullable EntryId wanted, long deadline, Outcome outcome) {
-        start(new Round(quorum, entries, wanted, Onward.KEEP, deadline, outcome));
+        start(new Round(quorum, entries, wanted, Onward.KEEP, () -> deadline, false, outcome));
     }
 
-    /** Like {@link #start}, for writes. If they were withheld and the confirming member does not spread them, this member does. */
-    void startWrites(Quorum quorum, List<Entry> entries, Onward onward, long deadline, Outcome outcome) {
-        start(new Round(quorum, entries, null, onward, deadline, outcome));
+    /**
+     * Like {@link #start}, for writes. If they were withheld and the confirming member does not spread them, this member does.
+     *
+     * @param since when their timeout begins, unless the member looks for its cluster beyond that time
+     */
+    void startWrites(Confirmation confirmation, List<Entry> entries, Onward onward, long since, Outcome outcome) {
+        long timeout = confirmation.timeout().toNanos();
+        LongSupplier deadline = () -> (suspendedAt - since > 0 ? suspendedAt : since) + timeout;
+        start(new Round(confirmation.quorum(), entries, null, onward, deadline, true, outcome));
     }
 
     private void start(Round round) {
@@ -105,7 +116,8 @@ public final class Confirmations {
         private final Quorum quorum;
         private final List<Entry> entries;
         private final @Nullable EntryId wanted;
-        private final long deadline;
+        private final LongSupplier deadline;
+        private final boolean awaitsJoin;
         private final Outcome outcome;
         private final Onward onward;
         private final long bytes;
@@ -123,7 +135,8 @@ public final class Confirmations {
                 List<Entry> entries,
                 @Nullable EntryId wanted,
                 Onward onward,
-                long deadline,
+                LongSupplier deadline,
+                boolean awaitsJoin,
                 Outcome outcome) {
             // All members get the entries from this one, so none has to pass them on.
             this.onward = quorum.comparesConfirmers() ? Onward.KEEP : onward;
@@ -134,6 +147,7 @@ public final class Confirmations {
             this.entries = entries;
             this.wanted = wanted;
             this.deadline = deadline;
+            this.awaitsJoin = awaitsJoin;
             this.outcome = outcome;
         }
 
@@ -143,7 +157,9 @@ public final class Confirmations {
             }
             long now = context.loop().nanoTime();
             Demand demand = quorum.demand(exchange.confirmers(), tally);
-            boolean overdue = now - deadline >= 0;
+            boolean suspended = awaitsJoin && context.lifecycle().suspendsTimeouts();
+            suspendedAt = suspended ? now : suspendedAt;
+            boolean overdue = now - deadline.getAsLong() >= 0;
             if (demand.members().isEmpty() && !context.lifecycle().hasArrived()) {
                 context.promises().limiter().onNobodyConfirms();
                 if (overdue || !context.lifecycle().phase().arriving()) {
@@ -156,7 +172,7 @@ public final class Confirmations {
             } else {
                 width = demand.width();
                 tally.ask(demand, now);
-                if (tally.isLost(demand) || overdue) {
+                if ((tally.isLost(demand) && !suspended) || overdue) {
                     end(quorum.describe(demand) + tally.obstacles(demand));
                 }
             }
