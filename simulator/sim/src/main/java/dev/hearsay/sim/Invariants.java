@@ -179,6 +179,10 @@ public final class Invariants {
         if (subject == null) {
             throw violated(observer, "there is no member of that name: " + after);
         }
+        if (!subject.name().equals(after.name())) {
+            // The machine's present process has another name.
+            return;
+        }
         if (subject == observer) {
             ownEntry(observer, after);
             return;
