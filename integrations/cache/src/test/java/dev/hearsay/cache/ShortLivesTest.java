@@ -60,6 +60,26 @@ class ShortLivesTest {
         assertEquals(List.of(), cleared, "jobs that made the reader clear its cache");
     }
 
+    @ParameterizedTest(name = "its address is taken: {0}")
+    @ValueSource(booleans = {true, false})
+    void a_killed_instance_does_not_make_a_newcomer_clear_its_cache(boolean taken) {
+        caches(2).cache("rows").invalidate(1);
+        sim.await(sim.cluster(2).join("n0"), ofSeconds(5));
+        sim.run(ofSeconds(10)).crash(2).run(ofSeconds(5));
+        if (taken) {
+            sim.await(sim.powerOff(4).restartAs(2, 4).join("n0"), ofSeconds(5));
+        } else {
+            sim.isolate(2);
+        }
+        ClusterCache<Integer, String> newcomer = caches(3).cache("rows");
+        sim.await(sim.cluster(3).join("n0"), ofSeconds(5));
+        sim.run(ofSeconds(15));
+
+        newcomer.get(1, key -> "loaded");
+        sim.run(ofSeconds(15));
+        assertEquals("loaded", newcomer.getIfPresent(1));
+    }
+
     @ParameterizedTest(name = "restarted: {0}")
     @ValueSource(booleans = {true, false})
     void a_job_that_is_killed_before_its_first_heartbeat_leaves_no_old_value(boolean restarted) {

@@ -56,7 +56,8 @@ final class Examination {
                 notes.add(new Finding(
                         "",
                         "member_gone",
-                        "'" + name + "' has failed, and the complete list of seeds no longer has it",
+                        "'" + name + "' has failed, and the complete list of seeds no longer has it, or another member"
+                                + " has its address",
                         "none is needed. 'hearsay force-leave -prune' removes it from the list"));
             } else if (member.status() != ClusterMember.Status.LEFT) {
                 unanswered.put(

@@ -19,7 +19,7 @@ record Absence(
     enum State {
         SUSPECTED,
         FAILED,
-        /** It has failed, and a complete list no longer has it. */
+        /** It has failed, and a complete list no longer has it, or another member has its address. */
         DROPPED
     }
 

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  *   from                to          when
  *   none                SUSPECTED   it is suspected
  *   none, SUSPECTED     FAILED      it is declared failed, or an older member says so
- *   FAILED              DROPPED     a complete list has omitted it for a minute, or an older member says so
+ *   FAILED              DROPPED     a complete list has omitted it for a minute, another member has its address,
+ *                                   or an older member says so
  *   any                 none        it answers again, has left, or is forgotten
  * </pre>
  *
@@ -138,6 +139,10 @@ final class Absences {
 
     List<String> in(State state) {
         return names(each -> each.state() == state);
+    }
+
+    List<String> failedAt(Address address) {
+        return names(each -> each.state() == State.FAILED && each.address().equals(address));
     }
 
     List<Address> addresses() {

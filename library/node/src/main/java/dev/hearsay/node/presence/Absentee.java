@@ -19,12 +19,30 @@ import java.util.List;
 /**
  * A member that misses pings, as an older member describes it to a newcomer. library/wire/design/wire-format.md has the encoding.
  *
- * @param dropped whether a complete list has dropped it, so that it has ended
  * @param seconds how long the receiver remembers the absentee
  * @param lossSize if the sender has the absentee in doubt, the size of the cluster that its loss began in; otherwise 0
  * @param meta the metadata of an absentee in doubt; otherwise empty
  */
-record Absentee(String name, Address address, boolean dropped, int seconds, int lossSize, Bytes meta) {
+record Absentee(String name, Address address, Evidence evidence, int seconds, int lossSize, Bytes meta) {
+    /** What shows that the absentee has ended. 0.9.0 reads a code as the cluster's size at which it counts as replaced. */
+    enum Evidence {
+        NONE(Integer.MAX_VALUE),
+        /** Its machine has refused a dial after the verdict. */
+        REFUSED(Integer.MAX_VALUE - 1),
+        /** See {@link Absence.State#DROPPED}. */
+        DROPPED(-1);
+
+        private final int code;
+
+        Evidence(int code) {
+            this.code = code;
+        }
+
+        static Evidence of(int code) {
+            return code == DROPPED.code ? DROPPED : code == REFUSED.code ? REFUSED : NONE;
+        }
+    }
+
     static final RequestType<byte[], byte[]> REQUEST = RequestType.of("hearsay.absentees");
 
     /** Only 0.9.0 sends it, for failed members that a head count has replaced. They are as silent as the others. */
@@ -33,13 +51,12 @@ record Absentee(String name, Address address, boolean dropped, int seconds, int 
     /** The count has one byte. Further absentees are left out, because one is enough to report a loss. */
     static final int MAX_COUNT = 255;
 
-    /** 0.9.0 reads this field as the cluster's size at which the absentee counts as replaced: at once, or never. */
-    private static final int DROPPED = -1;
+    Absentee(String name, Address address, Evidence evidence, int seconds) {
+        this(name, address, evidence, seconds, 0, Bytes.EMPTY);
+    }
 
-    private static final int SILENT = Integer.MAX_VALUE;
-
-    Absentee(String name, Address address, boolean dropped, int seconds) {
-        this(name, address, dropped, seconds, 0, Bytes.EMPTY);
+    boolean dropped() {
+        return evidence == Evidence.DROPPED;
     }
 
     ClusterMember toMember() {
@@ -61,7 +78,7 @@ record Absentee(String name, Address address, boolean dropped, int seconds, int 
         out.text(name)
                 .bytes(U8, address.ip())
                 .u16(address.port())
-                .i32(dropped ? DROPPED : SILENT)
+                .i32(evidence.code)
                 .i32(seconds);
     }
 
@@ -69,13 +86,14 @@ record Absentee(String name, Address address, boolean dropped, int seconds, int 
     static List<Absentee> decode(byte[] bytes) {
         BinaryReader in = new BinaryReader("the list of absentees", bytes);
         List<Absentee> all = in.list(
-                U8, () -> new Absentee(in.text(), Address.of(in.bytes(U8), in.u16()), in.i32() == DROPPED, in.i32()));
+                U8,
+                () -> new Absentee(in.text(), Address.of(in.bytes(U8), in.u16()), Evidence.of(in.i32()), in.i32()));
         return in.hasMore() && in.u8() == all.size()
                 ? all.stream().map(each -> each.readDoubt(in)).toList()
                 : all;
     }
 
     private Absentee readDoubt(BinaryReader in) {
-        return new Absentee(name, address, dropped, seconds, in.i32(), Bytes.adopt(in.bytes(U16)));
+        return new Absentee(name, address, evidence, seconds, in.i32(), Bytes.adopt(in.bytes(U16)));
     }
 }

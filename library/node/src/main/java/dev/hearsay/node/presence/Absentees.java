@@ -11,6 +11,7 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.presence.Absence.State;
+import dev.hearsay.node.presence.Absentee.Evidence;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.wire.Capability;
@@ -18,7 +19,9 @@ import dev.hearsay.wire.Trailer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,21 +35,41 @@ final class Absentees {
     private final FeatureContext context;
     private final NodeLoop loop;
     private final Absences absences;
+    private final long marginNanos;
 
     /** At most {@link Absentee#MAX_COUNT}. */
     private final Map<String, Unlisted> unlisted = new TreeMap<>();
 
+    /** The absentees, listed or not, whose machines have refused this member or an older one after the verdict. */
+    private final Set<String> refused = new ConcurrentSkipListSet<>();
+
     /** @param until when this member forgets the silent one */
     private record Unlisted(Absentee told, long until) {}
 
-    Absentees(FeatureContext context, Absences absences) {
+    Absentees(FeatureContext context, Absences absences, long marginNanos) {
         this.context = context;
         this.loop = context.loop();
         this.absences = absences;
+        this.marginNanos = marginNanos;
     }
 
     void onListed(String name) {
-        unlisted.remove(name);
+        if (unlisted.remove(name) != null) {
+            refused.remove(name);
+        }
+    }
+
+    void setRefused(String name, boolean counts) {
+        if (counts && (unlisted.containsKey(name) || loop.member(name) != null)) {
+            refused.add(name);
+        } else {
+            refused.remove(name);
+        }
+    }
+
+    /** Any thread. */
+    boolean hasRefused(String name) {
+        return refused.contains(name);
     }
 
     /** Takes the absentees that another member has named. This member judges those that it lists by itself. */
@@ -81,14 +104,23 @@ final class Absentees {
         long now = loop.nanoTime();
         long left = Math.max(0, SECONDS.toNanos(absentee.seconds()));
         Unlisted known = unlisted.get(absentee.name());
+        boolean refusal = absentee.evidence() == Evidence.REFUSED;
         if (known != null) {
+            // A refusal ends only the silence that it has followed. The name may have had another process since.
+            long later = now + left - known.until;
+            if (later > marginNanos || !known.told.address().equals(absentee.address())) {
+                setRefused(absentee.name(), refusal && hasRefused(absentee.name()));
+            } else if (refusal && later >= -marginNanos) {
+                refused.add(absentee.name());
+            }
             Absentee told = absentee.lossSize() > 0 ? absentee : known.told;
             unlisted.put(absentee.name(), new Unlisted(told, now + Math.max(known.until - now, left)));
         } else if (unlisted.size() < Absentee.MAX_COUNT) {
             unlisted.put(absentee.name(), new Unlisted(absentee, now + left));
             long age = Math.max(0, context.setup().config().reapFailedAfterNanos() - left);
             absences.onTold(absentee.name(), absentee.address(), now - age);
-            if (!absentee.dropped()) {
+            setRefused(absentee.name(), refusal);
+            if (absentee.evidence() == Evidence.NONE) {
                 log.info(
                         "member '{}' learns that '{}' at {} is silent and may still run",
                         context.name(),
@@ -113,6 +145,7 @@ final class Absentees {
     private void forget(Predicate<String> which) {
         for (String name : unlisted.keySet().stream().filter(which).toList()) {
             unlisted.remove(name);
+            refused.remove(name);
             absences.forget(name);
         }
     }
@@ -132,7 +165,7 @@ final class Absentees {
         return since;
     }
 
-    /** Returns them all, whether or not they have ended. */
+    /** Returns them all, each with the evidence of its end. */
     List<Absentee> all() {
         forgetOutdated();
         Map<String, Integer> doubted = absences.inDoubt(false, loop.nanoTime());
@@ -148,7 +181,7 @@ final class Absentees {
         return absentees;
     }
 
-    /** Returns whether there is one that no complete list has dropped. */
+    /** Returns whether there is one that is not dropped. */
     boolean any() {
         forgetOutdated();
         return Stream.concat(
@@ -159,7 +192,7 @@ final class Absentees {
                 .anyMatch(name -> !absences.is(name, State.DROPPED));
     }
 
-    private static boolean isAbsent(Member member) {
+    static boolean isAbsent(Member member) {
         return (member.claimed() == MemberState.SUSPECT || member.claimed() == MemberState.DEAD)
                 && Trailer.decode(member.meta()).capabilities().contains(Capability.STATE);
     }
@@ -168,7 +201,9 @@ final class Absentees {
         long now = loop.nanoTime();
         int seconds = (int) Math.min(NANOSECONDS.toSeconds(until - now), Integer.MAX_VALUE);
         int lossSize = doubted.getOrDefault(name, 0);
-        return new Absentee(
-                name, address, absences.is(name, State.DROPPED), seconds, lossSize, lossSize > 0 ? meta : Bytes.EMPTY);
+        Evidence evidence = absences.is(name, State.DROPPED)
+                ? Evidence.DROPPED
+                : hasRefused(name) ? Evidence.REFUSED : Evidence.NONE;
+        return new Absentee(name, address, evidence, seconds, lossSize, lossSize > 0 ? meta : Bytes.EMPTY);
     }
 }

@@ -74,11 +74,10 @@ final class Briefings {
         });
     }
 
-    /** Returns whether this member is among those that tell the newcomer. Each member decides that on its own. */
-    private boolean isChosenFor(Member newcomer) {
+    /** Returns whether this member is among the few that look after another. Each member decides that on its own. */
+    boolean isChosenFor(Member other) {
         int live = context.loop().snapshot().live();
-        long pair = ((long) context.name().hashCode() << Integer.SIZE)
-                ^ newcomer.name().hashCode();
+        long pair = ((long) context.name().hashCode() << Integer.SIZE) ^ other.name().hashCode();
         return live <= FANOUT || Math.floorMod(Prng.mix(pair), live) < FANOUT;
     }
 
@@ -98,10 +97,10 @@ final class Briefings {
         return tell(newest, SHORT_TIMEOUT);
     }
 
-    /** Returns the absentees with the dropped ones last, because a long list is cut at its end. */
+    /** Returns the absentees with those that have ended last, because a long list is cut at its end. */
     List<Absentee> content() {
         return absentees.all().stream()
-                .sorted(Comparator.comparing(Absentee::dropped))
+                .sorted(Comparator.comparing(Absentee::evidence))
                 .toList();
     }
 

@@ -57,6 +57,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
     private final List<Consumer<String>> endSubscribers = new CopyOnWriteArrayList<>();
     private final List<Consumer<String>> restartSubscribers = new CopyOnWriteArrayList<>();
     private final List<Runnable> doubtSubscribers = new CopyOnWriteArrayList<>();
+    private boolean stopping;
     private volatile long missingCount;
     private volatile Map<String, Long> unlistedSince = Collections.emptyMap();
 
@@ -66,7 +67,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
         this.loop = context.loop();
         long margin = MARGIN_PERIODS * context.setup().config().protocolPeriodNanos();
         this.absences = new Absences(margin);
-        this.absentees = new Absentees(context, absences);
+        this.absentees = new Absentees(context, absences, margin);
         this.lists = new CompleteLists(absences);
         this.briefings = new Briefings(context, absentees, restarts);
         this.doubts = new SplitWatch(loop, absences, absentees, margin, () -> doubtSubscribers.forEach(Runnable::run));
@@ -77,8 +78,8 @@ public final class NodePresence implements Feature, UnlistedMembers {
     /** Returns a member's state. */
     public Presence of(String name) {
         Dials known = dials.get(name);
-        boolean ended = (known != null && known.ended) || isDropped(name);
-        return ended ? Presence.ENDED : listed(name);
+        boolean refused = stopping ? known != null && known.ended : absentees.hasRefused(name);
+        return refused || isDropped(name) ? Presence.ENDED : listed(name);
     }
 
     /** Returns what the member list alone shows. An unlisted member is silent: it may have failed before this one joined. */
@@ -93,7 +94,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
         return known != null && known.refused;
     }
 
-    /** Returns whether a member has failed, and a complete list no longer has it. */
+    /** Returns whether a member has failed, and a complete list no longer has it or another member has its address. */
     public boolean isDropped(String name) {
         Member member = loop.member(name);
         return absences.is(name, Absence.State.DROPPED)
@@ -124,7 +125,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
     public List<String> names() {
         long remembered = context.setup().config().reapFailedAfterNanos();
         return unlistedSince.keySet().stream()
-                .filter(name -> silenceOf(name).toNanos() < remembered)
+                .filter(name -> !absentees.hasRefused(name) && silenceOf(name).toNanos() < remembered)
                 .toList();
     }
 
@@ -140,7 +141,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
         return absentees.any();
     }
 
-    /** Returns the listed members that have failed, and that no complete list has dropped. */
+    /** Returns the listed members that have failed, and are not dropped. */
     private List<String> missing() {
         return absences.in(Absence.State.FAILED).stream()
                 .filter(name -> loop.member(name) != null)
@@ -176,7 +177,11 @@ public final class NodePresence implements Feature, UnlistedMembers {
                 onRefused(name, address, current);
             }
         };
-        if (isDropped(name)) {
+        Member successor = successorOf(name, address);
+        if (successor != null) {
+            askSuccessor(name, successor, current);
+        }
+        if (isDropped(name) || (member == null && of(name) == Presence.ENDED)) {
             loop.execute(() -> tellEnded(name));
         } else if (address.equals(loop.snapshot().self().address()) && !name.equals(context.name())) {
             // This process would accept the connection, so the other one no longer listens.
@@ -186,11 +191,43 @@ public final class NodePresence implements Feature, UnlistedMembers {
         }
     }
 
+    /** Returns the member that is listed as alive at the address of a failed one, or null. It may be this one. */
+    private @Nullable Member successorOf(String name, Address address) {
+        Member failed = loop.member(name);
+        if (!absences.is(name, Absence.State.FAILED)
+                || (failed != null && failed.claimed().live())) {
+            return null;
+        }
+        return loop.snapshot().members().stream()
+                .filter(each ->
+                        each.claimed() == MemberState.ALIVE && each.address().equals(address))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Two processes cannot listen at one address. The list may be stale, so only an answer shows which is the later one. */
+    private void askSuccessor(String name, Member successor, Dials current) {
+        CompletableFuture<byte[]> answer = successor.name().equals(context.name())
+                ? CompletableFuture.completedFuture(new byte[0])
+                : context.request(successor.name(), Absentee.REQUEST, Absentee.encode(List.of()));
+        context.whenDone(answer, (reply, failure) -> {
+            Member present = successorOf(name, successor.address());
+            if (failure == null
+                    && dials.get(name) == current
+                    && present != null
+                    && present.name().equals(successor.name())) {
+                absences.drop(name, loop.nanoTime());
+                onDropped(List.of(name));
+            }
+        });
+    }
+
     private void onRefused(String name, Address address, Dials current) {
         Member member = loop.member(name);
         current.refused = true;
         boolean live = member != null && member.claimed().live();
         current.ended = !(firewalls != null && firewalls.mayHaveRefused(name, address)) && !live;
+        absentees.setRefused(name, current.ended);
         if (live) {
             loop.turn((node, now, out) -> node.probe(name, now, out));
         }
@@ -216,11 +253,16 @@ public final class NodePresence implements Feature, UnlistedMembers {
         List<String> dropped = lists.onAnswer(
                 list, answer, loop.snapshot().self(), loop.snapshot().members(), loop.nanoTime());
         if (!dropped.isEmpty()) {
-            missingCount = missing().size();
-            doubts.review();
-            briefings.onDropped();
-            dropped.forEach(this::tellEnded);
+            onDropped(dropped);
         }
+    }
+
+    private void onDropped(List<String> names) {
+        missingCount = missing().size();
+        unlistedSince = absentees.unlistedSince();
+        doubts.review();
+        briefings.onDropped();
+        names.forEach(this::tellEnded);
     }
 
     private void tellEnded(String name) {
@@ -259,10 +301,11 @@ public final class NodePresence implements Feature, UnlistedMembers {
     }
 
     /**
-     * Prepares this member's stop. Forgets earlier refusals, because a process may since have started at such an address
+     * Prepares this member's stop. Ignores earlier refusals, because a process may since have started at such an address
      * beyond a split. Completes when the newest members know the absentees, or after a second, and never fails.
      */
     public CompletableFuture<Void> beginStop() {
+        stopping = true;
         dials.clear();
         return briefings.tellNewest();
     }
@@ -289,6 +332,9 @@ public final class NodePresence implements Feature, UnlistedMembers {
         List<Absentee> told = Absentee.decode(payload);
         loop.command(() -> {
             absentees.learn(told);
+            told.stream()
+                    .filter(each -> successorOf(each.name(), each.address()) != null)
+                    .forEach(each -> dial(each.name(), 0));
             missingCount = missing().size();
             doubts.review();
             unlistedSince = absentees.unlistedSince();
@@ -316,6 +362,9 @@ public final class NodePresence implements Feature, UnlistedMembers {
             for (Event.MemberEvent change : changes) {
                 boolean restarted = restarts.onEvent(change);
                 briefings.onEvent(change, restarted, duringLoss);
+                if (change instanceof Event.MemberJoined && briefings.isChosenFor(change.member())) {
+                    absences.failedAt(change.member().address()).forEach(name -> loop.command(() -> dial(name, 0)));
+                }
                 if (restarted) {
                     restartSubscribers.forEach(
                             subscriber -> subscriber.accept(change.member().name()));
@@ -331,6 +380,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
         String name = change.member().name();
         if (change instanceof Event.MemberReaped || change.member().claimed() == MemberState.ALIVE) {
             dials.remove(name);
+            absentees.setRefused(name, false);
             forgetFirewall(name);
         } else if (change.member().claimed() == MemberState.LEFT) {
             forgetFirewall(name);
@@ -346,7 +396,12 @@ public final class NodePresence implements Feature, UnlistedMembers {
         if (firewalls == null) {
             firewalls = new Firewalls(context, absences, this::dialRefusingAgain);
         }
-        if (silent && of(name) != Presence.ENDED && (firewalls.onSilent(name) || refuses(name))) {
+        // Nobody may need the evidence before the address has vanished with its pod.
+        boolean collects = member != null
+                && member.claimed() == MemberState.DEAD
+                && Absentees.isAbsent(member)
+                && briefings.isChosenFor(member);
+        if (silent && of(name) != Presence.ENDED && (firewalls.onSilent(name) || refuses(name) || collects)) {
             dial(name, 0);
         }
     }

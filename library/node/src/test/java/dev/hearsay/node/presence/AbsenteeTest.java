@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
+import dev.hearsay.node.presence.Absentee.Evidence;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AbsenteeTest {
-    private static final Absentee N2 = new Absentee("n2", Address.ipv4(10, 0, 0, 2, 7946), false, 3600);
+    private static final Absentee N2 = new Absentee("n2", Address.ipv4(10, 0, 0, 2, 7946), Evidence.NONE, 3600);
     private static final byte[] BYTES = HexFormat.of().parseHex("0100026e32040a0000021f0a7fffffff00000e10");
 
     @Test
@@ -26,15 +27,15 @@ class AbsenteeTest {
 
     /** 0.9.0 sends the size at which it counts the absentee as replaced, and 0 once it does. */
     @ParameterizedTest
-    @CsvSource({"00000003, false", "00000000, false", "ffffffff, true"})
-    void headCountIsNoEvidence(String size, boolean dropped) {
+    @CsvSource({"00000003, NONE", "00000000, NONE", "7ffffffe, REFUSED", "ffffffff, DROPPED"})
+    void headCountIsNoEvidence(String size, Evidence evidence) {
         byte[] bytes = HexFormat.of().parseHex("0100026e32040a0000021f0a" + size + "00000e10");
-        assertEquals(List.of(new Absentee("n2", N2.address(), dropped, 3600)), Absentee.decode(bytes));
+        assertEquals(List.of(new Absentee("n2", N2.address(), evidence, 3600)), Absentee.decode(bytes));
     }
 
     @Test
     void aDoubtFollowsTheList() {
-        List<Absentee> doubted = List.of(new Absentee("n2", N2.address(), false, 3600, 4, Bytes.of("m")));
+        List<Absentee> doubted = List.of(new Absentee("n2", N2.address(), Evidence.NONE, 3600, 4, Bytes.of("m")));
         byte[] bytes = Absentee.encode(doubted);
         assertEquals(
                 HexFormat.of().formatHex(BYTES) + "010000000400016d",

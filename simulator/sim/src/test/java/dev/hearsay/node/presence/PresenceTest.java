@@ -64,8 +64,8 @@ class PresenceTest {
         presence.onEnded(heard::add);
         clusters.crash(1).run(MINUTE);
 
-        assertTrue(isGone(0));
         assertEquals(List.of("n1"), heard);
+        assertTrue(isGone(0));
         assertEquals(Presence.ENDED, presence.of("n1"));
         assertEquals(List.of(), presence.absentees());
 

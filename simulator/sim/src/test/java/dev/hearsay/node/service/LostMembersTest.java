@@ -239,6 +239,8 @@ class LostMembersTest {
         start(2, 2);
         lose(Loss.KILLED).run(ofHours(2)).crash(0);
         restartBeside(0, 1);
+        // Readiness does not wait for the last known services, which take one more round trip.
+        pool.run(ofMillis(10));
         assertEquals(
                 pool.cluster(1).feature(NodeServices.class).namesWithFailed(),
                 caller.feature(NodeServices.class).namesWithFailed());
