@@ -4,15 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.experiment.fuzz.Fuzzer;
+import dev.hearsay.experiment.fuzz.RandomOverload;
 import dev.hearsay.experiment.fuzz.RandomScenario;
 import dev.hearsay.experiment.fuzz.SimulatorRunner;
+import dev.hearsay.experiment.scenario.Scenario;
+import dev.hearsay.experiment.scenario.ScenarioFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,11 +29,18 @@ class CoverageTest {
     void eachWorkloadPassesAndEachPromiseKeepsItsFloor() throws Exception {
         Coverage coverage = new Coverage();
         for (String workload : RandomScenario.workloads()) {
-            Fuzzer fuzzer = new Fuzzer(
-                    new SimulatorRunner(),
-                    new Fuzzer.Plan(1, RUNS_OF_EACH_WORKLOAD, Duration.ZERO, 7, 1, false, List.of(workload)));
-            assertEquals(List.of(), fuzzer.run(state -> {}).findings());
-            coverage.add(fuzzer.coverage());
+            for (int place = 0; place < RUNS_OF_EACH_WORKLOAD; place++) {
+                long number = Fuzzer.number(1, place);
+                Scenario scenario = ScenarioFile.read(workload, RandomScenario.text(number, 7, List.of(workload)));
+                // A single overload excuses more checks than all other faults, and would hide a wider excuse.
+                Coverage counted = RandomOverload.isDrawn(number) ? new Coverage() : coverage;
+                assertEquals(
+                        Optional.empty(),
+                        new SimulatorRunner()
+                                .run(scenario, scenario.seed(), counted)
+                                .failure(),
+                        workload + " " + place);
+            }
         }
 
         Properties floors = new Properties();
