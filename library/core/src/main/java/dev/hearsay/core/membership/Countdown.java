@@ -156,7 +156,9 @@ final class Countdown {
         } else if (suspicion.gone(config.goneTimeoutNanos())) {
             // Few members have seen the refusals. The others would wait for their own, later deadlines.
             rumors.mail(verdict);
-            if (Suspicion.confirmationsWanted(config.confirmations(), node.table().live()) == 0) {
+            if (Suspicion.confirmationsWanted(
+                            config.confirmations(), node.table().live())
+                    == 0) {
                 // The last member that could have confirmed is gone.
                 doubts.suspicions().forEach(other -> waiveConfirmations(other, now, out));
             }

@@ -86,8 +86,7 @@ record Absentee(String name, Address address, Evidence evidence, int seconds, in
     static List<Absentee> decode(byte[] bytes) {
         BinaryReader in = new BinaryReader("the list of absentees", bytes);
         List<Absentee> all = in.list(
-                U8,
-                () -> new Absentee(in.text(), Address.of(in.bytes(U8), in.u16()), Evidence.of(in.i32()), in.i32()));
+                U8, () -> new Absentee(in.text(), Address.of(in.bytes(U8), in.u16()), Evidence.of(in.i32()), in.i32()));
         return in.hasMore() && in.u8() == all.size()
                 ? all.stream().map(each -> each.readDoubt(in)).toList()
                 : all;

@@ -77,7 +77,8 @@ final class Briefings {
     /** Returns whether this member is among the few that look after another. Each member decides that on its own. */
     boolean isChosenFor(Member other) {
         int live = context.loop().snapshot().live();
-        long pair = ((long) context.name().hashCode() << Integer.SIZE) ^ other.name().hashCode();
+        long pair = ((long) context.name().hashCode() << Integer.SIZE)
+                ^ other.name().hashCode();
         return live <= FANOUT || Math.floorMod(Prng.mix(pair), live) < FANOUT;
     }
 

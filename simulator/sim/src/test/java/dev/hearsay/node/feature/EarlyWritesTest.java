@@ -50,9 +50,13 @@ class EarlyWritesTest {
                 named("put", m -> map(m.state()).put("k", "v")),
                 named("putAll", m -> map(m.state()).putAll(Map.of("k", "v"))),
                 named("element", m -> m.state().set("set", Codec.TEXT).add("v")),
-                named("register", m -> m.state().register("register", Codec.TEXT).set("v")),
+                named(
+                        "register",
+                        m -> m.state().register("register", Codec.TEXT).set("v")),
                 named("addition", m -> m.state().counter("starts").add(1)),
-                named("unconfirmed addition", m -> m.state().confirmedBy(0).counter("starts").add(1)),
+                named(
+                        "unconfirmed addition",
+                        m -> m.state().confirmedBy(0).counter("starts").add(1)),
                 named("confirmed by one", m -> map(m.state().confirmedBy(1)).put("k", "v")),
                 named("confirmed by all", m -> map(m.state().confirmedByAll()).put("k", "v")),
                 named("publish", m -> m.topic("news", Codec.TEXT).publish("hello")));

@@ -34,8 +34,13 @@ class EndedMembersTest {
 
     @ParameterizedTest
     @CsvSource({
-        "crash, 0, false", "crash, 0, true", "crash, 5000, false", "crash, 5000, true",
-        "power, 0, false", "power, 30000, false", "power, 30000, true"
+        "crash, 0, false",
+        "crash, 0, true",
+        "crash, 5000, false",
+        "crash, 5000, true",
+        "power, 0, false",
+        "power, 30000, false",
+        "power, 30000, true"
     })
     void memberWhoseAddressIsTakenStaysEndedThroughDeploys(String end, int millisDown, boolean durable) {
         start(1, durable);
@@ -84,7 +89,8 @@ class EndedMembersTest {
         pool.run(MINUTE).isolate(1).run(MINUTE).cluster(4).seeds(Seeds.of("n3"));
         pool.run(MINUTE);
 
-        List.of(0, 3, 4).forEach(node -> assertEquals(List.of("n1"), presence(node).absentees()));
+        List.of(0, 3, 4)
+                .forEach(node -> assertEquals(List.of("n1"), presence(node).absentees()));
     }
 
     @Test
@@ -132,7 +138,8 @@ class EndedMembersTest {
 
     private void assertNobodyIsSilentAt(int node) {
         assertEquals(List.of(), presence(node).absentees());
-        assertEquals(List.of(), pool.cluster(node).feature(UnlistedMembers.class).names());
+        assertEquals(
+                List.of(), pool.cluster(node).feature(UnlistedMembers.class).names());
         assertTrue(pool.await(pool.cluster(node).pool().isGone("n1"), MINUTE));
         write(node);
     }
