@@ -452,6 +452,27 @@ public final class Membership {
         announce(address, self.meta(), out);
     }
 
+    /**
+     * Announces this node's address in the width in which a member of memberlist lists it. That member compares raw bytes,
+     * and ignores all news in the other width. The record of a failed predecessor counts only in the first list: it is soon
+     * forgotten, and others may have taken the present width by now.
+     */
+    public void takeListedWidth(List<Claim> claims) {
+        for (Claim claim : claims) {
+            if (!leaving
+                    && claim.node().equals(self.name())
+                    && claim.address().equals(self.address())
+                    && claim.address().ipLength() != self.address().ipLength()
+                    && (claim.state().live() || (claim.state() == MemberState.DEAD && awaitsFirstList()))) {
+                long incarnation = Incarnation.outbid(self.incarnation(), claim.incarnation());
+                Claim next =
+                        new Claim(self.name(), incarnation, claim.address(), self.meta(), self.versions(), self.state());
+                become(new Member(next, self.leaving(), self.since()));
+                rumors.spread(self.toAlive());
+            }
+        }
+    }
+
     private void announce(Address address, Bytes meta, Outbox out) {
         long incarnation = Incarnation.outbid(self.incarnation(), self.incarnation());
         Claim next = new Claim(self.name(), incarnation, address, meta, self.versions(), self.state());

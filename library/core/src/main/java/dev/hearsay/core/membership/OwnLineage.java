@@ -185,13 +185,25 @@ public final class OwnLineage implements MergeRule {
                 + " seed's address may be reused. Correct the seeds. To merge the clusters, use 'hearsay join'";
     }
 
-    /** Returns whether both sides list two processes. One is not enough: its seeds may have led it to both. */
+    /**
+     * Returns whether the two lists show one cluster. One process in both is not enough, because its seeds may have led it
+     * to two. But a live member that announces no process has no lineage either, and connects all who list it.
+     */
     private boolean haveMerged(List<Claim> claims) {
         int shared = 0;
         for (Claim claim : claims) {
             Member known = node.table().find(claim.node());
             int process = node.peers().process(claim.meta());
-            shared += known != null && process != 0 && process == node.peers().process(known.meta()) ? 1 : 0;
+            if (known == null || process != node.peers().process(known.meta())) {
+                continue;
+            }
+            if (process != 0) {
+                shared++;
+            } else if (claim.state().live()
+                    && known.claimed().live()
+                    && claim.address().equals(known.address())) {
+                return true;
+            }
         }
         return shared >= 2;
     }
@@ -205,6 +217,8 @@ public final class OwnLineage implements MergeRule {
         Lineage theirs = Lineage.decode(encoded);
         if (theirs == null) {
             clusterSeeds = own.stage() == Stage.SETTLED ? clusterSeeds : clusterSeeds.union(seeds);
+            // That member passes nothing on, so others that have joined through it have ids of their own.
+            newsRounds = NEWS_ROUNDS;
         } else {
             state.onMet(ids.overlaps(theirs.ids()), theirs.horizon(), theirs.downtime(), now);
             if (state.downtime().isOpen() != own.downtime().isOpen()) {
