@@ -96,7 +96,14 @@ class ReplacingSerfTest {
     private Node start(int number) {
         Identity self = new Identity("n" + number, address(number), Bytes.of("p"), Versions.SERF, 100);
         Node node = new Node(
-                self, Config.lan(), new DenseMemberTable(), new TestSizes(), 1, PEERS, Admission.ANYBODY, Delegate.SERF);
+                self,
+                Config.lan(),
+                new DenseMemberTable(),
+                new TestSizes(),
+                1,
+                PEERS,
+                Admission.ANYBODY,
+                Delegate.SERF);
         node.start(0, out);
         return node;
     }

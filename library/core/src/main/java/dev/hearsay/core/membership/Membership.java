@@ -465,8 +465,8 @@ public final class Membership {
                     && claim.address().ipLength() != self.address().ipLength()
                     && (claim.state().live() || (claim.state() == MemberState.DEAD && awaitsFirstList()))) {
                 long incarnation = Incarnation.outbid(self.incarnation(), claim.incarnation());
-                Claim next =
-                        new Claim(self.name(), incarnation, claim.address(), self.meta(), self.versions(), self.state());
+                Claim next = new Claim(
+                        self.name(), incarnation, claim.address(), self.meta(), self.versions(), self.state());
                 become(new Member(next, self.leaving(), self.since()));
                 rumors.spread(self.toAlive());
             }
