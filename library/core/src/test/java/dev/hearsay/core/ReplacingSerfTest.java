@@ -1,5 +1,6 @@
 package dev.hearsay.core;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -81,6 +82,20 @@ class ReplacingSerfTest {
 
         IntStream.range(0, 3).forEach(round -> assertTrue(lineage.takeNews()));
         assertFalse(lineage.takeNews());
+    }
+
+    @Test
+    void aRefusalBeforeTheFirstCallToASeedIsNotFinal() {
+        Node node = start(3);
+        node.state().beginLineage(new OwnLineage.Stored(List.of(), List.of()), 0, 0, 0);
+        OwnLineage fresh = node.state().lineage();
+        fresh.addSeeds(List.of("n1"));
+        OwnLineage pool = settled(1, 0);
+
+        assertFalse(requireNonNull(fresh.refuse(List.of(), pool.encode(Call.ROUTINE), Call.ROUTINE))
+                .isFinal());
+        assertFalse(requireNonNull(pool.refuse(List.of(), fresh.encode(Call.ROUTINE), Call.ROUTINE))
+                .isFinal());
     }
 
     private OwnLineage settled(int number, int partnerProcess) {

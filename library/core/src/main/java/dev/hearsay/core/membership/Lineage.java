@@ -40,8 +40,9 @@ record Lineage(
             return this != SETTLED && this != MOVED;
         }
 
+        /** Returns whether a seed may yet lead it to a cluster. Others can call it before its search has begun. */
         boolean seeks() {
-            return this == MOVED || this == STARTING;
+            return this == NEW || this == MOVED || this == STARTING;
         }
     }
 
