@@ -111,8 +111,11 @@ final class PartitionsCommand extends FormattedCommand {
         set(PartitionOption.COUNT, countFlag);
         set(PartitionOption.REPLICAS, replicasFlag);
         if (loadFlag.isEmpty()) {
-            settings = FlagValues.read(
-                    PartitionOption.LOAD.flag(), loadFlag, unset -> PartitionOption.withDefaultLoad(settings));
+            try {
+                settings = PartitionOption.withDefaultLoad(settings);
+            } catch (IllegalArgumentException e) {
+                throw new UsageException(PartitionOption.LOAD.flag() + " " + e.getMessage());
+            }
         } else {
             set(PartitionOption.LOAD, loadFlag);
         }
