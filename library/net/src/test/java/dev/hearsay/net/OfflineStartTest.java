@@ -17,16 +17,16 @@ class OfflineStartTest {
     private Path folder;
 
     @Test
-    void memberWithOnlyLoopbackStarts() throws Exception {
+    void memberWithOnlyLoopbackIsToldToDropItsSeeds() throws Exception {
         String said = start("true");
-        assertTrue(said.contains("ready: true"), said);
+        assertTrue(said.contains("ready: false, DNS fails: false") && said.contains("On a laptop, set no seeds"), said);
     }
 
     @Test
     void memberWithANetworkWaitsForDns() throws Exception {
         String said = start("ip link add v0 type veth peer name v1 && ip addr add 192.0.2.1/24 dev v0"
                 + " && ip link set v0 up && ip link set v1 up");
-        assertTrue(said.contains("ready: false"), said);
+        assertTrue(said.contains("ready: false, DNS fails: true"), said);
     }
 
     private String start(String network) throws Exception {
@@ -42,14 +42,12 @@ class OfflineStartTest {
             try (Cluster member =
                     Nodes.builder("a").encrypt("none").seeds("shop.test").start()) {
                 Await.until(
-                        "the member is ready, or blames DNS",
+                        "the member says why it waits",
                         Duration.ofSeconds(50),
-                        () -> member.ready().isDone()
-                                || member.conditions()
-                                        .current()
-                                        .toString()
-                                        .contains("the DNS look-up of a seed fails"));
-                System.out.println("ready: " + member.ready().isDone());
+                        () -> member.conditions().current().toString().contains("it is not ready, because"));
+                boolean blamesDns = member.conditions().current().toString().contains("the DNS look-up of a seed fails");
+                System.out.println(member.conditions().current());
+                System.out.println("ready: " + member.ready().isDone() + ", DNS fails: " + blamesDns);
             }
         }
     }
