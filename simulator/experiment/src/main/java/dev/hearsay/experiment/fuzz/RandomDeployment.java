@@ -19,7 +19,7 @@ final class RandomDeployment {
     private RandomDeployment() {}
 
     /** Returns the file of that number, with those workloads and at most so many members. */
-    static String text(long number, int most, List<WorkloadType> workloads) {
+    static String text(long number, int most, List<WorkloadType> workloads, boolean overloads) {
         Dice dice = new Dice(number);
         int members = Math.min(most, dice.chance(70) ? dice.between(3, 4) : dice.between(2, MAX_MEMBERS));
         // Thin links make a long transfer cheap, but only workloads that do little can live on them.
@@ -57,7 +57,7 @@ final class RandomDeployment {
         List<Object> faults = tempo == Tempo.SECONDS
                 ? DenseFaults.make(dice, members)
                 : new RandomOperations(dice, members, stores, tempo, avoided).make(favored, thin);
-        if (!avoided.contains(Disturbance.Kind.SLOW)) {
+        if (overloads && !avoided.contains(Disturbance.Kind.SLOW)) {
             RandomOverload.draw(number, members, faults, true);
         }
         RandomTransport.draw(number, root, faults, !avoided.contains(Disturbance.Kind.CUT));

@@ -10,24 +10,13 @@ import java.util.List;
  * Adds an overload to some scenarios: many processors are too slow at once, perhaps under a flood of calls. It ends, and the run
  * must then recover like any other. It has random numbers of its own, so the rest of a scenario does not depend on it.
  */
-public final class RandomOverload {
-    private static final int PERCENT = 10;
-
+final class RandomOverload {
     private RandomOverload() {}
-
-    /** Returns whether the scenario with that number gets an overload, if its workloads allow one. */
-    public static boolean isDrawn(long number) {
-        return dice(number).chance(PERCENT);
-    }
-
-    private static Dice dice(long number) {
-        return new Dice(Prng.mix(number ^ "overload".hashCode()));
-    }
 
     /** @param library whether members run the library, whose applications can flood it */
     static void draw(long number, int members, List<Object> faults, boolean library) {
-        Dice dice = dice(number);
-        if (!dice.chance(PERCENT)) {
+        Dice dice = new Dice(Prng.mix(number ^ "overload".hashCode()));
+        if (!dice.chance(10)) {
             return;
         }
         String who = dice.chance(60) ? "all" : RandomOperations.range(0, dice.between(1, members));

@@ -66,6 +66,15 @@ public final class RandomScenario {
      * @param among some of {@link #workloads()}, at least one
      */
     public static String text(long number, int most, List<String> among) {
+        return text(number, most, among, true);
+    }
+
+    /** Returns the same scenario, but spares a workload the overload that it may have drawn. */
+    public static String textWithoutOverload(long number, int most, List<String> among) {
+        return text(number, most, among, false);
+    }
+
+    private static String text(long number, int most, List<String> among, boolean overloads) {
         Dice dice = new Dice(~number);
         List<WorkloadType> types = Workloads.ALL.stream()
                 .filter(type -> among.contains(type.key()))
@@ -84,7 +93,7 @@ public final class RandomScenario {
         }
         WorkloadType second = dice.chance(10) ? dice.pick(types) : types.get(first);
         return RandomDeployment.text(
-                number, most, Stream.of(types.get(first), second).distinct().toList());
+                number, most, Stream.of(types.get(first), second).distinct().toList(), overloads);
     }
 
     private String make(long number) {

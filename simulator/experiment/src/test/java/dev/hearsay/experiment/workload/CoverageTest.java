@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.experiment.fuzz.Fuzzer;
-import dev.hearsay.experiment.fuzz.RandomOverload;
 import dev.hearsay.experiment.fuzz.RandomScenario;
 import dev.hearsay.experiment.fuzz.SimulatorRunner;
 import dev.hearsay.experiment.scenario.Scenario;
@@ -30,14 +29,13 @@ class CoverageTest {
         Coverage coverage = new Coverage();
         for (String workload : RandomScenario.workloads()) {
             for (int place = 0; place < RUNS_OF_EACH_WORKLOAD; place++) {
-                long number = Fuzzer.number(1, place);
-                Scenario scenario = ScenarioFile.read(workload, RandomScenario.text(number, 7, List.of(workload)));
                 // A single overload excuses more checks than all other faults, and would hide a wider excuse.
-                Coverage counted = RandomOverload.isDrawn(number) ? new Coverage() : coverage;
+                String text = RandomScenario.textWithoutOverload(Fuzzer.number(1, place), 7, List.of(workload));
+                Scenario scenario = ScenarioFile.read(workload, text);
                 assertEquals(
                         Optional.empty(),
                         new SimulatorRunner()
-                                .run(scenario, scenario.seed(), counted)
+                                .run(scenario, scenario.seed(), coverage)
                                 .failure(),
                         workload + " " + place);
             }
