@@ -49,7 +49,7 @@ class SeedNamesTest {
             service(" 10.2.0.1");
             AgentOnHost first = a.agent("-retry-join=orders-gossip");
             service(" 10.2.0.2");
-            AgentOnHost second = b.agent("-retry-join=orders-gossip.shop:7946");
+            AgentOnHost second = b.agent("-retry-join=orders-gossip:7946");
             service(" 10.2.0.1 10.2.0.2");
 
             first.awaitStatus("b", "alive");

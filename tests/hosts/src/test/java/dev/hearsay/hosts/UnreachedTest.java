@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hearsay.agent.AgentProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -92,7 +93,10 @@ class UnreachedTest {
         try (Network network = Network.create()) {
             network.host("a").plug("eth0", "lan", "10.1.0.1/24");
             Host b = network.host("b").plug("eth0", "lan", "10.1.0.2/24");
-            b.agent("-bind=127.0.0.1", "-retry-join=10.1.0.1").process().awaitLog("[bound_to_loopback]");
+            // It never gets ready.
+            b.start(AgentProcess.hearsay(
+                            "agent", "-stop-with-parent", "-encrypt=" + Network.KEY, "-bind=127.0.0.1", "-retry-join=10.1.0.1"))
+                    .awaitLog("[bound_to_loopback]");
         }
     }
 }

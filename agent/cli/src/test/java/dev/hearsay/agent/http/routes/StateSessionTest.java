@@ -170,7 +170,8 @@ class StateSessionTest {
         }
         return response.statusCode() + " "
                 + (type.equals("application/json") ? "" : type + " ")
-                + body.replaceFirst("\"stats\":\\{[^}]*}", "\"stats\":{}");
+                + body.replaceFirst("\"stats\":\\{[^}]*}", "\"stats\":{}")
+                        .replaceAll("(?<=\"ttl_seconds\":)[0-9.]+", "SECONDS");
     }
 
     private HttpResponse<byte[]> send(HttpServer server, Line line) throws Exception {
