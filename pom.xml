@@ -80,7 +80,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <with.sources.and.javadoc>false</with.sources.and.javadoc>
 
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <!-- A newer JDK has new warnings, which must not fail a user's build. The profile "analysis" sets true. -->
     <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
     <string.concat>inline</string.concat>
@@ -104,26 +104,25 @@
     <!-- For the tests that run once more with another Netty or transport. -->
     <variants.skip>true</variants.skip>
     <maven.test.skip>false</maven.test.skip>
-    <second.jdk.skip>true</second.jdk.skip>
-    <second.jdk.tests/>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- The versions that several modules share: first what the code uses, then what builds it. A library that one module uses is declared there. -->
     <awaitility.version>4.4.1</awaitility.version>
-    <d3.version>7.9.0</d3.version>
+    <d3.version>7.9.2</d3.version>
     <gson.version>2.15.0</gson.version>
     <!-- A database for the tests of seed tables. -->
     <h2.version>2.6.260</h2.version>
     <jackson.version>2.23.1</jackson.version>
+    <!-- From 1.10, its authors rule out use by coding agents, which some contributors run the tests with. -->
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <json-schema-validator.version>1.5.9</json-schema-validator.version>
-    <junit.version>5.14.5</junit.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
+    <junit.version>6.1.3</junit.version>
     <logback.version>1.6.10</logback.version>
     <!-- The line of Spring Boot 3.5, the oldest that the library has to run with. -->
     <micrometer.version>1.15.12</micrometer.version>
-    <msgpack.version>0.9.12</msgpack.version>
+    <msgpack.version>0.9.15</msgpack.version>
     <netty.version>4.2.22.Final</netty.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
@@ -134,22 +133,21 @@
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring-boot.newer.version>4.2.1</spring-boot.newer.version>
 
-    <!-- The newest of each that runs on JDK 17 and on JDK 25, so that both give the same verdict. Later Error Prone needs JDK 21.
-         .mvn/jvm.config opens the compiler to it. Its warnings fail the build, as most of its findings are warnings.
+    <!-- .mvn/jvm.config opens the compiler to Error Prone. Its warnings fail the build, as most of its findings are warnings.
          The formatter removes unused imports; the Spotless step for that would bring a second, JDK-dependent formatter. -->
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.13.8</nullaway.version>
-    <palantir-java-format.version>2.101.0</palantir-java-format.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
     <central-publishing-maven-plugin.version>0.12.0</central-publishing-maven-plugin.version>
-    <flatten-maven-plugin.version>1.8.0</flatten-maven-plugin.version>
-    <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
+    <flatten-maven-plugin.version>1.10.2</flatten-maven-plugin.version>
+    <exec-maven-plugin.version>3.8.1</exec-maven-plugin.version>
     <maven-assembly-plugin.version>3.8.0</maven-assembly-plugin.version>
     <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
     <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
     <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>
     <maven-deploy-plugin.version>3.2.0</maven-deploy-plugin.version>
-    <maven-enforcer-plugin.version>3.7.0</maven-enforcer-plugin.version>
+    <maven-enforcer-plugin.version>3.8.0</maven-enforcer-plugin.version>
     <maven-gpg-plugin.version>3.2.8</maven-gpg-plugin.version>
     <maven-install-plugin.version>3.2.0</maven-install-plugin.version>
     <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
@@ -157,12 +155,10 @@
     <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
     <maven-shade-plugin.version>3.6.2</maven-shade-plugin.version>
     <maven-site-plugin.version>3.22.0</maven-site-plugin.version>
-    <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
-    <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
+    <maven-source-plugin.version>3.5.0</maven-source-plugin.version>
+    <maven-surefire-plugin.version>3.7.0</maven-surefire-plugin.version>
     <spotless-maven-plugin.version>3.12.0</spotless-maven-plugin.version>
 
-    <!-- Lint keys switched off besides those in the compiler's arguments: a JDK refuses a key it does not know. -->
-    <lint.of.newer.jdks/>
     <!--
       Every warning of Error Prone fails the build. Besides its defaults: on, what keeps a class honest; off, what asks for
       Guava (StringSplitter), for annotations of its own (DoNotCallSuggester), or forbids a table indexed by enum (EnumOrdinal)
@@ -468,8 +464,9 @@
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <!-- Off: "classfile" and "options" speak of the JDK in use, "processing" of annotations nobody claims. -->
-              <arg>-Xlint:all,-classfile,-options,-processing${lint.of.newer.jdks}</arg>
+              <!-- Off: "classfile" and "options" speak of the JDK in use, "processing" of annotations nobody claims.
+                   "this-escape" objects to every constructor that registers its own callbacks. -->
+              <arg>-Xlint:all,-classfile,-options,-processing,-this-escape</arg>
               <arg>${compiler.doclint}</arg>
               <!-- Each class is analysed right after its attribution, as Error Prone needs it. -->
               <arg>-XDcompilePolicy=simple</arg>
@@ -489,7 +486,7 @@
                 </compileSourceRoots>
                 <!-- Tests pass null on purpose, and have no readers of their javadoc. -->
                 <compilerArgs combine.self="override">
-                  <arg>-Xlint:all,-classfile,-options,-processing,-serial${lint.of.newer.jdks}</arg>
+                  <arg>-Xlint:all,-classfile,-options,-processing,-serial,-this-escape</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>${test.compiler.checks}</arg>
@@ -521,12 +518,12 @@
               <configuration>
                 <rules>
                   <requireJavaVersion>
-                    <version>[17,)</version>
-                    <message>Hearsay is built with JDK 17 or newer; this is ${java.version} in ${java.home}.</message>
+                    <version>[25,)</version>
+                    <message>Hearsay is built with JDK 25 or newer; this is ${java.version} in ${java.home}.</message>
                   </requireJavaVersion>
                   <requireMavenVersion>
-                    <version>[3.8,)</version>
-                    <message>Hearsay is built with Maven 3.8 or newer; this is ${maven.version}.</message>
+                    <version>[3.10,)</version>
+                    <message>Hearsay is built with Maven 3.10 or newer; this is ${maven.version}.</message>
                   </requireMavenVersion>
                   <requirePluginVersions/>
                   <dependencyConvergence/>
@@ -538,7 +535,7 @@
                       <exclude>junit:junit</exclude>
                       <exclude>org.mockito</exclude>
                     </excludes>
-                    <message>One logging interface (slf4j), one test engine (JUnit 5), no mocks: a fake with a name says more.</message>
+                    <message>One logging interface (slf4j), one test engine (JUnit), no mocks: a fake with a name says more.</message>
                   </bannedDependencies>
                 </rules>
               </configuration>
@@ -1017,48 +1014,6 @@
             </plugin>
           </plugins>
         </pluginManagement>
-      </build>
-    </profile>
-    <profile>
-      <id>jdk-21-or-newer</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <lint.of.newer.jdks>,-this-escape</lint.of.newer.jdks>
-      </properties>
-    </profile>
-    <profile>
-      <!-- -Dsecond.jdk=FOLDER runs the same classes once more, on that JDK: in the modules that set second.jdk.skip to false, and
-           there the tests that second.jdk.tests names (all, if it is empty). -->
-      <id>second-jdk</id>
-      <activation>
-        <property>
-          <name>second.jdk</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>second-jdk</id>
-                <phase>test</phase>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <jvm>${second.jdk}/bin/java</jvm>
-                  <skip>${second.jdk.skip}</skip>
-                  <test>${second.jdk.tests}</test>
-                  <reportNameSuffix>second-jdk</reportNameSuffix>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
       </build>
     </profile>
   </profiles>

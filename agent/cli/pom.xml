@@ -16,8 +16,6 @@
   <properties>
     <!-- Three JVMs: the tests mostly wait, and those of a class have members, files and addresses of their own. -->
     <forkCount>3</forkCount>
-    <second.jdk.skip>false</second.jdk.skip>
-    <second.jdk.tests>dev.hearsay.agent.http.**,!HttpAgentTest</second.jdk.tests>
   </properties>
 
   <dependencies>
@@ -84,7 +82,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>license-maven-plugin</artifactId>
-        <version>2.7.1</version>
+        <version>2.11.1</version>
         <executions>
           <execution>
             <id>third-party</id>
@@ -211,7 +209,7 @@
                     <Implementation-Title>Hearsay</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>
                     <Multi-Release>true</Multi-Release>
-                    <!-- From Java 24 on, libraries that load native code would print a warning each start. -->
+                    <!-- Libraries that load native code would print a warning each start. -->
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                     <!-- For ReaderWatch, which polls the standard output. -->
                     <Add-Opens>java.base/sun.nio.ch</Add-Opens>

@@ -16,8 +16,6 @@
   <properties>
     <!-- Three JVMs: the tests mostly wait, and those of a class have members, files and addresses of their own. -->
     <forkCount>3</forkCount>
-    <second.jdk.skip>false</second.jdk.skip>
-    <second.jdk.tests>dev.hearsay.agent.http.**</second.jdk.tests>
   </properties>
 
   <dependencies>

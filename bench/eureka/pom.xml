@@ -16,7 +16,7 @@
   <description>For bench/run spring: Eureka's server, and the libraries on which examples/spring-orders runs as its client.</description>
 
   <properties>
-    <java.version>17</java.version>
+    <java.version>25</java.version>
   </properties>
 
   <dependencyManagement>

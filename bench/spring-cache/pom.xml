@@ -16,7 +16,7 @@
   <description>For bench/run spring-cache: an application that runs on Hearsay's cache or on Redis.</description>
 
   <properties>
-    <java.version>17</java.version>
+    <java.version>25</java.version>
   </properties>
 
   <dependencies>

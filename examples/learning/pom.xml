@@ -36,7 +36,7 @@
     <dependency>
       <groupId>ai.djl</groupId>
       <artifactId>api</artifactId>
-      <version>0.40.0</version>
+      <version>0.42.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

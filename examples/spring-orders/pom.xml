@@ -16,7 +16,7 @@
   <description>Two services and a gateway that find each other without a registry.</description>
 
   <properties>
-    <java.version>17</java.version>
+    <java.version>25</java.version>
     <hearsay.version>0.10.0</hearsay.version>
   </properties>
 

@@ -15,9 +15,6 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <second.jdk.skip>false</second.jdk.skip>
-    <!-- What touches class loaders, threads, files and sockets. -->
-    <second.jdk.tests>RedeployTest,LifecycleTest,CloseTest,JoinTest,WaitingCallbacksTest,EntryStoreTest,SnapshotFileTest,MembershipOverSocketsTest,GuardStreamsOverSocketsTest,SharedStateOverSocketsTest</second.jdk.tests>
     <!-- The tests mostly wait, on ports that the system chooses. -->
     <forkCount>2</forkCount>
     <!-- Many frameworks bring this line: the library runs on it, too, and net's tests hold it. -->

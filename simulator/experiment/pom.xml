@@ -54,7 +54,7 @@
     <dependency>
       <groupId>org.hipparchus</groupId>
       <artifactId>hipparchus-stat</artifactId>
-      <version>4.1</version>
+      <version>5.0</version>
     </dependency>
     <!-- One file of it goes into the report. -->
     <dependency>

@@ -17,8 +17,6 @@
     <maven.deploy.skip>false</maven.deploy.skip>
     <!-- One JVM is enough: seeds run on all cores, and a second JVM would compile everything again. -->
     <test.jit>${test.jit.simulations}</test.jit>
-    <second.jdk.skip>false</second.jdk.skip>
-    <second.jdk.tests>TraceTest,StateTraceTest,CarriedTest,SimulatedClustersTest</second.jdk.tests>
   </properties>
 
   <dependencies>

@@ -24,7 +24,7 @@
       --add-opens=java.base/sun.nio.ch=ALL-UNNAMED
       --add-opens=java.base/sun.security.action=ALL-UNNAMED</spark.opens>
     <!-- What that release of Spark has. -->
-    <spark.netty.version>4.1.118.Final</spark.netty.version>
+    <spark.netty.version>4.2.13.Final</spark.netty.version>
   </properties>
 
   <!-- In the tests Spark's own Netty, as on a cluster; its Scala module of Jackson wants the Jackson that it finds. -->
@@ -57,7 +57,7 @@
     <dependency>
       <groupId>org.apache.spark</groupId>
       <artifactId>spark-core_2.13</artifactId>
-      <version>4.0.5</version>
+      <version>4.3.0</version>
       <scope>provided</scope>
       <!-- What a sweep never needs of Spark: 90 MB that a build need not fetch. -->
       <exclusions>

@@ -16,7 +16,7 @@
   <properties>
     <!-- There is no jar to install. -->
     <maven.install.skip>true</maven.install.skip>
-    <mcp-sdk.version>2.2.0</mcp-sdk.version>
+    <mcp-sdk.version>2.2.1</mcp-sdk.version>
     <!-- The SDK needs the second major version. -->
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
   </properties>

@@ -16,8 +16,7 @@
   <properties>
     <!-- There is no jar to install. -->
     <maven.install.skip>true</maven.install.skip>
-    <!-- Version 8 needs Jackson 3. -->
-    <fabric8.version>7.9.0</fabric8.version>
+    <fabric8.version>8.0.0</fabric8.version>
   </properties>
 
   <dependencies>

@@ -16,7 +16,7 @@
   <description>An ordinary service on Spring Boot 4, with JPA, Spring Security and a real PostgreSQL.</description>
 
   <properties>
-    <java.version>17</java.version>
+    <java.version>25</java.version>
     <hearsay.version>0.10.0</hearsay.version>
     <excludedGroups>slow</excludedGroups>
     <maven.install.skip>true</maven.install.skip>

@@ -16,7 +16,7 @@
   <description>Listeners, traces, STOMP and the bus, with the libraries that Spring Boot 4 manages.</description>
 
   <properties>
-    <java.version>17</java.version>
+    <java.version>25</java.version>
     <hearsay.version>0.10.0</hearsay.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -132,19 +132,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- Virtual threads need a newer JDK. The tests on Boot 3 stay on the first. -->
-    <profile>
-      <id>second-jdk</id>
-      <activation>
-        <property>
-          <name>second.jdk</name>
-        </property>
-      </activation>
-      <properties>
-        <jvm>${second.jdk}/bin/java</jvm>
-      </properties>
-    </profile>
-  </profiles>
 </project>

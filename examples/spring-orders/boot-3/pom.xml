@@ -16,7 +16,7 @@
   <description>The same sources and tests, built with Spring Boot 3.</description>
 
   <properties>
-    <java.version>17</java.version>
+    <java.version>25</java.version>
     <hearsay.version>0.10.0</hearsay.version>
     <!-- Newer than the version that Boot 3.5 manages. -->
     <netty.version>4.1.142.Final</netty.version>

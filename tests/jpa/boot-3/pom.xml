@@ -16,7 +16,7 @@
   <description>The same tests, built with Spring Boot 3.</description>
 
   <properties>
-    <java.version>17</java.version>
+    <java.version>25</java.version>
     <hearsay.version>0.10.0</hearsay.version>
     <excludedGroups>slow</excludedGroups>
     <maven.install.skip>true</maven.install.skip>

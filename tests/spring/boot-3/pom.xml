@@ -16,7 +16,7 @@
   <description>The same tests, built with Spring Boot 3.</description>
 
   <properties>
-    <java.version>17</java.version>
+    <java.version>25</java.version>
     <hearsay.version>0.10.0</hearsay.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -47,8 +47,7 @@ final class ListenerConfiguration {
         return builder -> {
             interceptors.orderedStream().reduce(RequestInterceptor::andThen).ifPresent(builder::interceptor);
             // This is Boot's Threading.VIRTUAL, which has another package in Boot 4.
-            if (environment.getProperty("spring.threads.virtual.enabled", Boolean.class, false)
-                    && Runtime.version().feature() >= 21) {
+            if (environment.getProperty("spring.threads.virtual.enabled", Boolean.class, false)) {
                 builder.executor(new VirtualThreadTaskExecutor("hearsay-virtual-"));
             }
         };

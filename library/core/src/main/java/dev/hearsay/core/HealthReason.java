@@ -1,6 +1,5 @@
 package dev.hearsay.core;
 
-// Not nested in Health: the javadoc of JDK 17 crashes on a public type in a record that it does not document.
 /** The cause of a health score. */
 public enum HealthReason {
     /** The score is 0. */

@@ -159,7 +159,6 @@ public final class HearsayRuntime implements AutoCloseable {
         // woken.
         GlobalEventExecutor.INSTANCE.execute(() -> Thread.currentThread().interrupt());
         GlobalEventExecutor.INSTANCE.awaitInactivity(END_MILLIS, TimeUnit.MILLISECONDS);
-        ClassLoaderLeaks.finish();
     }
 
     /**

@@ -18,8 +18,6 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.slf4j.LoggerFactory;
 
 class MisleadingWarningsTest {
@@ -47,10 +45,8 @@ class MisleadingWarningsTest {
     }
 
     @Test
-    @EnabledForJreRange(min = JRE.JAVA_21)
     void lateVirtualThreadIsNoLackOfThreads() throws Exception {
-        runBesideWaitingCallback((Executor)
-                Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null));
+        runBesideWaitingCallback(Executors.newVirtualThreadPerTaskExecutor());
         assertEquals(List.of(), warnings());
     }
 

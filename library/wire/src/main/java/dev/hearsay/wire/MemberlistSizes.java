@@ -97,8 +97,6 @@ public final class MemberlistSizes implements Sizes {
                     + sequence(ack.sequence())
                     + (ack.compact() ? raw(CompactAckCodec.size(ack)) : coordinate(ack.coordinate()));
         } else if (message instanceof Message.UserEvent event) {
-            // Test the class, not an interface: before Java 23, threads that test one class against two interfaces
-            // fight over a cache line (JDK-8180450).
             return 1 + SerfSizes.of(event);
         } else if (message instanceof Message.Compound compound) {
             int total = perCompound();

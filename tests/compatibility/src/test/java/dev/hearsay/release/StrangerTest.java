@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("landing")
 class StrangerTest {
+    private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     private static final String ADDRESS = "127.78." + ProcessHandle.current().pid() % 250 + ".1";
     private static final Pattern VERSIONS = Pattern.compile("<([\\w-]+\\.version)>[^<]+</\\1>");
 
@@ -82,7 +83,7 @@ class StrangerTest {
     @Test
     void the_snippet_prints_what_the_readme_shows() throws Exception {
         prints(
-                javas().get(0),
+                JAVA,
                 "-cp",
                 folder.resolve("orders/target/classes") + File.pathSeparator + folder.resolve("orders/target/lib/*"),
                 snippet.mainClass());
@@ -90,16 +91,13 @@ class StrangerTest {
 
     @Test
     void one_jar_with_everything_starts_a_member() throws Exception {
-        for (String java : javas()) {
-            prints(java, "-jar", "orders/target/orders-1.jar");
-        }
+            prints(JAVA, "-jar", "orders/target/orders-1.jar");
     }
 
     @Test
     void the_module_path_starts_a_member() throws Exception {
-        for (String java : javas()) {
             prints(
-                    java,
+                    JAVA,
                     "--module-path",
                     "orders/target/lib",
                     "--add-modules",
@@ -107,18 +105,16 @@ class StrangerTest {
                     "-cp",
                     "orders/target/classes",
                     snippet.mainClass());
-        }
     }
 
-    /** With the option that docs/reference/dependencies.md names for the Netty of Spring Boot 3 on newer JDKs. */
+    /** With the option that docs/reference/dependencies.md names for the Netty of Spring Boot 3. */
     @Test
     void a_service_with_spring_boot_starts_a_member() throws Exception {
-        for (String java : javas()) {
             List<String> printed = new Stranger(folder)
                     .runUntil(
                             lines -> lines.stream().anyMatch(line -> line.contains("Registered service 'gateway'")),
                             List.of(
-                                    java,
+                                    JAVA,
                                     "-XX:TieredStopAtLevel=1",
                                     "-Dio.netty.noUnsafe=true",
                                     "-jar",
@@ -129,7 +125,6 @@ class StrangerTest {
                                     "--hearsay.drain=0s",
                                     "--hearsay.bind=" + ADDRESS));
             assertEquals(List.of(), warnings(printed), java);
-        }
     }
 
     @Test
@@ -171,7 +166,7 @@ class StrangerTest {
                 .runUntil(
                         StrangerTest::shownByReadme,
                         List.of(
-                                javas().get(0),
+                                JAVA,
                                 "-cp",
                                 "gradle/build/classes/java/main" + File.pathSeparator + "gradle/libraries/*",
                                 snippet.mainClass()));
@@ -226,16 +221,6 @@ class StrangerTest {
 
     private static List<String> warnings(List<String> printed) {
         return printed.stream().filter(line -> WARNING.matcher(line).find()).toList();
-    }
-
-    /** The one that runs this, and that of {@code -Dsecond.jdk}. */
-    private static List<String> javas() {
-        return Stream.of(
-                        Optional.of(System.getProperty("java.home")),
-                        Optional.ofNullable(System.getProperty("second.jdk")))
-                .flatMap(Optional::stream)
-                .map(home -> Path.of(home, "bin", "java").toString())
-                .toList();
     }
 
     private static String settings() {
@@ -304,7 +289,7 @@ class StrangerTest {
                   <modelVersion>4.0.0</modelVersion>
                   <groupId>shop</groupId><artifactId>%s</artifactId><version>1</version>
                   <properties>
-                    <maven.compiler.release>17</maven.compiler.release>
+                    <maven.compiler.release>25</maven.compiler.release>
                     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
                     %s
                   </properties>

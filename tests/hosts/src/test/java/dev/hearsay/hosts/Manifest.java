@@ -1,14 +1,16 @@
 package dev.hearsay.hosts;
 
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.cfg.CoercionAction;
-import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
-import com.fasterxml.jackson.databind.introspect.Annotated;
-import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
-import com.fasterxml.jackson.databind.type.LogicalType;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.cfg.CoercionAction;
+import tools.jackson.databind.cfg.CoercionInputShape;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.databind.type.LogicalType;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -47,6 +49,8 @@ record Manifest(List<HasMetadata> objects) {
 
     private static final YAMLMapper YAML = YAMLMapper.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
             .withCoercionConfig(
                     LogicalType.Textual,
@@ -56,7 +60,7 @@ record Manifest(List<HasMetadata> objects) {
             // The model would collect unknown fields in a map.
             .annotationIntrospector(new JacksonAnnotationIntrospector() {
                 @Override
-                public Boolean hasAnySetter(Annotated member) {
+                public Boolean hasAnySetter(MapperConfig<?> config, Annotated member) {
                     return false;
                 }
             })
@@ -66,8 +70,8 @@ record Manifest(List<HasMetadata> objects) {
         List<HasMetadata> objects = new ArrayList<>();
         for (JsonNode document :
                 YAML.readerFor(JsonNode.class).<JsonNode>readValues(yaml).readAll()) {
-            String type = document.path("apiVersion").asText() + " "
-                    + document.path("kind").asText();
+            String type = document.path("apiVersion").asString() + " "
+                    + document.path("kind").asString();
             Class<? extends HasMetadata> known = KINDS.stream()
                     .filter(kind -> type.equals(HasMetadata.getApiVersion(kind) + " " + HasMetadata.getKind(kind)))
                     .findFirst()

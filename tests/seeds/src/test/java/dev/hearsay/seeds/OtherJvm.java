@@ -9,9 +9,9 @@ import java.nio.file.Path;
 public final class OtherJvm {
     private OtherJvm() {}
 
-    /** Returns the result of a static method without parameters, as text. It runs on {@code -Dsecond.jdk}, if that is set. */
+    /** Returns the result of a static method without parameters, as text. */
     public static String call(Class<?> type, String method) throws IOException, InterruptedException {
-        Path java = Path.of(System.getProperty("second.jdk", System.getProperty("java.home")), "bin", "java");
+        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         Process process = new ProcessBuilder(
                         java.toString(),
                         "-XX:TieredStopAtLevel=1",

@@ -232,7 +232,7 @@ class DeclarationsTest {
         runner().withBean(Threads.class)
                 .withPropertyValues("spring.threads.virtual.enabled=true")
                 .run(context -> assertThat(ask(context))
-                        .startsWith(Runtime.version().feature() >= 21 ? "VirtualThread" : "Thread"));
+                        .startsWith("VirtualThread"));
     }
 
     @ParameterizedTest

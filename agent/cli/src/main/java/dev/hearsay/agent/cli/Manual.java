@@ -31,7 +31,7 @@ final class Manual {
         first.term("SERF_RPC_ADDR", "Where the agent listens for commands, if -rpc-addr does not say so.");
         first.term("SERF_RPC_AUTH", "An admin token of the agent, if -rpc-auth does not say so.");
         first.term("HEARSAY_TOKEN_FILE", "A file with that token, if neither says so.");
-        first.term("JAVA_HOME", "Which Java to use, 17 or newer. Default: the java on the PATH.");
+        first.term("JAVA_HOME", "Which Java to use, 25 or newer. Default: the java on the PATH.");
         first.term("HEARSAY_OPTS", "More options for Java, as -Xmx512m.");
         first.section("EXIT STATUS");
         first.paragraph(

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes protobuf fields in the order of the calls. A null value is an absent field. It avoids protobuf's
- * {@code CodedOutputStream}, whose use of {@code Unsafe} makes Java 24 and later print a warning.
+ * {@code CodedOutputStream}, whose use of {@code Unsafe} makes the JVM print a warning.
  */
 final class ProtoWriter {
     private final Buffer out;

@@ -115,7 +115,7 @@ public final class PublicKey {
         return onCurve(curve, curve.getCurve().decodePoint(key));
     }
 
-    /** The JDK only parses the key: its ECDSA is slow, and up to 17.0.2 it accepts a signature of zeros. */
+    /** The JDK only parses the key: its ECDSA is slow. */
     private static Verifier ecdsa(byte[] encoded) throws GeneralSecurityException, WireException {
         ECPublicKey key = (ECPublicKey) KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(encoded));
         X9ECParameters curve = CustomNamedCurves.getByName(

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /**
  * Reads the status and the start of the body of one HTTP/1 response (RFC 9112).
  *
- * <p>No library fits. The client of JDK 17 cannot be closed and refuses a {@code Host} header. A dependency on {@code netty-codec-http}
+ * <p>No library fits. The JDK's client refuses a {@code Host} header. A dependency on {@code netty-codec-http}
  * would replace that of an application on Netty 4.1, and then fail with a {@link NoSuchMethodError}.
  */
 final class HttpResponseParser {

@@ -154,14 +154,10 @@ public final class FallbackExecutor implements Executor {
         return inside.stream().anyMatch(thread -> thread.getState() != Thread.State.RUNNABLE);
     }
 
-    /** Virtual threads do not run out, and start late only while the processors are busy. Java 17 has no {@code isVirtual}. */
-    private static boolean isVirtual(Thread thread) {
-        return thread.getClass().getName().equals("java.lang.VirtualThread");
-    }
-
     private void useSpare() {
+        // Virtual threads do not run out, and start late only while the processors are busy.
         if (!hasTerminated()
-                && inside.stream().noneMatch(FallbackExecutor::isVirtual)
+                && inside.stream().noneMatch(Thread::isVirtual)
                 && told.compareAndSet(false, true)) {
             log.warn(
                     "member '{}': a callback waits, and the application's executor has no other thread for functions chained to futures. They run on another "

@@ -24,10 +24,7 @@ public final class PrivateFiles {
 
     /** Creates a folder and its missing parents with mode 0700. Existing folders keep their mode. */
     public static void createFolder(Path folder) throws IOException {
-        // createDirectories refuses a link to a directory on Java 17.
-        if (!Files.isDirectory(folder)) {
-            Files.createDirectories(folder, mode(folder, "rwx------"));
-        }
+        Files.createDirectories(folder, mode(folder, "rwx------"));
     }
 
     /** Returns whether the mode of a file or folder lets every user read it; false if that cannot be told. */

@@ -14,7 +14,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** JSON that is the same on every machine and every JDK, byte for byte. */
 public final class StableJson {
-    /** Writes numbers by itself: {@code Double.toString} writes some with more digits on JDK 17 than on 25. */
+    /** Formats numbers by itself, so that the files do not depend on the JDK. */
     public static final ObjectMapper MAPPER = JsonMapper.builder()
             .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)

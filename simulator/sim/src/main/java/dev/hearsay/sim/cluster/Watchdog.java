@@ -115,12 +115,11 @@ final class Watchdog {
         }
     }
 
-    @SuppressWarnings("deprecation") // Java 17 has no Thread.threadId.
     private void measure(Call call) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         Thread thread = call.running;
-        ThreadInfo info = threads.getThreadInfo(thread.getId());
-        long cpu = threads.isThreadCpuTimeSupported() ? threads.getThreadCpuTime(thread.getId()) : -1;
+        ThreadInfo info = threads.getThreadInfo(thread.threadId());
+        long cpu = threads.isThreadCpuTimeSupported() ? threads.getThreadCpuTime(thread.threadId()) : -1;
         boolean computes = info != null && info.getThreadState() == Thread.State.RUNNABLE && !info.isInNative();
         long interval = limitNanos / SAMPLES_PER_LIMIT;
         call.stuckNanos += computes && cpu >= 0 ? Math.max(0, Math.min(interval, cpu - call.cpuNanos)) : interval;

@@ -10,45 +10,29 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Gives a command two things that it would inherit from a shell, but does not from a JVM. Each takes a small program that
- * replaces itself with the command, so the process id stays.
- *
- * <ul>
- *   <li>Java closes all descriptors above 2 in a child. On Linux, {@code bash} opens the pipes among them again. A socket
- *       cannot be opened again, and a file would lose its offset and its locks.
- *   <li>Java 17 starts a child with QUIT blocked. GNU's {@code env} unblocks it.
- * </ul>
+ * Gives a command the pipes that it would inherit from a shell. Java closes all descriptors above 2 in a child, so on Linux
+ * {@code bash} opens the pipes among them again, and then replaces itself with the command. A socket cannot be opened again,
+ * and a file would lose its offset and its locks.
  */
 final class Inheritance {
-    private static final String UNBLOCK_QUIT = "--default-signal=QUIT";
-
     private final String redirections;
-    private final boolean unblocksQuit;
 
-    private Inheritance(String redirections, boolean unblocksQuit) {
+    private Inheritance(String redirections) {
         this.redirections = redirections;
-        this.unblocksQuit = unblocksQuit;
     }
 
     /** Call it before this JVM starts a process, whose pipes would look like the caller's. */
     static Inheritance ofThisProcess() {
-        return new Inheritance(pipeRedirections(), canUnblockQuit());
+        return new Inheritance(pipeRedirections());
     }
 
     /** Returns the words to run. A program that cannot start stays unwrapped, so that Java reports why. */
     List<String> wrap(List<String> command) {
-        if (!Programs.isExecutable(command.get(0))) {
+        if (redirections.isEmpty() || !Programs.isExecutable(command.getFirst()) || !Programs.isExecutable("bash")) {
             return command;
         }
-        List<String> words = new ArrayList<>();
-        if (!redirections.isEmpty() && Programs.isExecutable("bash")) {
-            // With -p it reads no start-up file.
-            words.addAll(List.of("bash", "-p", "-c", "exec -- \"$@\"" + redirections, "hearsay"));
-        }
-        // env would take a name with an equals sign for a variable.
-        if (unblocksQuit && !command.get(0).contains("=")) {
-            words.addAll(List.of("env", UNBLOCK_QUIT, "--"));
-        }
+        // With -p it reads no start-up file.
+        List<String> words = new ArrayList<>(List.of("bash", "-p", "-c", "exec -- \"$@\"" + redirections, "hearsay"));
         words.addAll(command);
         return words;
     }
@@ -78,17 +62,6 @@ final class Inheritance {
             return " " + descriptor + (writes ? ">" : "<") + link;
         } catch (IOException closedMeanwhile) {
             return "";
-        }
-    }
-
-    private static boolean canUnblockQuit() {
-        try {
-            return new ProcessBuilder("env", UNBLOCK_QUIT, "true").start().waitFor() == 0;
-        } catch (IOException noEnv) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
         }
     }
 }

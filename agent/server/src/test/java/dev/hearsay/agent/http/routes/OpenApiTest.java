@@ -7,10 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import dev.hearsay.Hearsay;
 import dev.hearsay.agent.http.FakeHost;
 import dev.hearsay.agent.http.HttpServer;
@@ -46,7 +45,7 @@ import org.junit.jupiter.api.Test;
 /** The OpenAPI document says what the server does, and the page for operators names every route. */
 @Tag("slow")
 public class OpenApiTest {
-    private static final JsonSchemaFactory SCHEMAS = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012);
+    private static final SchemaRegistry SCHEMAS = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
 
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
@@ -257,9 +256,7 @@ public class OpenApiTest {
         assertFalse(document.at(pointer).isMissingNode(), pointer);
         schema.setAll((ObjectNode) document.at(pointer));
         schema.set("components", document.get("components"));
-        JsonSchema compiled = SCHEMAS.getSchema(schema);
-        Set<ValidationMessage> problems = compiled.validate(value);
-        assertEquals(Set.of(), problems, pointer + " " + value);
+        assertEquals(List.of(), SCHEMAS.getSchema(schema.toString()).validate(value.toString(), InputFormat.JSON), pointer + " " + value);
     }
 
     private static Answer send(HttpServer server, String method, String target, String body)
