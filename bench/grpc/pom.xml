@@ -16,7 +16,7 @@
   <properties>
     <!-- gRPC's own libraries do not agree on versions. -->
     <enforcer.skip>true</enforcer.skip>
-    <grpc.version>1.87.0</grpc.version>
+    <grpc.version>1.86.0</grpc.version>
   </properties>
 
   <dependencies>

@@ -138,8 +138,8 @@ class StrangerTest {
         stranger.write("gradle/build.gradle", """
                 apply plugin: 'java'
                 repositories {
-                    maven { url '%s' }
-                    maven { url '%s' }
+                    maven { url = '%s' }
+                    maven { url = '%s' }
                 }
                 dependencies {
                     %s

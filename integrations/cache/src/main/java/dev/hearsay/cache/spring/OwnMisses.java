@@ -68,7 +68,7 @@ final class OwnMisses {
         if (own.size() > MAX_PER_THREAD) {
             own.remove(own.keySet().iterator().next());
         }
-        share(id, new Miss(missed, System.nanoTime(), Thread.currentThread().getId()));
+        share(id, new Miss(missed, System.nanoTime(), Thread.currentThread().threadId()));
     }
 
     private synchronized void share(Id id, Miss miss) {
@@ -96,7 +96,7 @@ final class OwnMisses {
         Id id = new Id(cache, key);
         Moment own = misses.get().remove(id);
         if (own != null) {
-            long thread = Thread.currentThread().getId();
+            long thread = Thread.currentThread().threadId();
             synchronized (this) {
                 shared.computeIfPresent(id, (same, miss) -> miss.thread == thread ? null : miss);
             }

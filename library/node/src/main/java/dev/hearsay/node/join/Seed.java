@@ -47,7 +47,6 @@ public record Seed(String text, String host, int port, boolean whole) {
         return seeds.stream().map(text -> parse(text, defaultPort)).toList();
     }
 
-    /** Splits a text at its commas. One without any seed stays whole, so that it is refused. */
     /**
      * Returns the names by which members compare their seeds. All sources have one name, because nothing shows whether
      * two of them list the same members.
@@ -60,6 +59,7 @@ public record Seed(String text, String host, int port, boolean whole) {
         return names;
     }
 
+    /** Splits a text at its commas. One without any seed stays whole, so that it is refused. */
     private static Stream<String> split(String text) {
         List<String> parts = Stream.of(text.split(",", -1))
                 .map(String::strip)
