@@ -124,7 +124,7 @@ class StrangerTest {
                                     "--hearsay.seeds=",
                                     "--hearsay.drain=0s",
                                     "--hearsay.bind=" + ADDRESS));
-            assertEquals(List.of(), warnings(printed), java);
+            assertEquals(List.of(), warnings(printed));
     }
 
     @Test
@@ -212,7 +212,7 @@ class StrangerTest {
                 .runUntil(StrangerTest::shownByReadme, command).stream()
                         .filter(line -> !line.contains("leaves with the only copy of the shared state"))
                         .toList();
-        assertEquals(List.of(), warnings(printed), java);
+        assertEquals(List.of(), warnings(printed));
     }
 
     private static boolean shownByReadme(List<String> lines) {

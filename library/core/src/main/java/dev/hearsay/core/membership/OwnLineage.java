@@ -65,6 +65,14 @@ public final class OwnLineage implements MergeRule {
         knownSeeds = clusterSeeds;
     }
 
+    /** Takes that id, as if the node had joined a cluster that has it and the same seeds. */
+    public void assume(long id) {
+        ids = Marks.of(List.of(id & ~7L));
+        clusterSeeds = clusterSeeds.union(seeds);
+        knownSeeds = knownSeeds.union(seeds);
+        settle();
+    }
+
     /** Gives the lineage up. The node then merges whole with any cluster. */
     public void end() {
         state = null;

@@ -146,6 +146,11 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
         context.loop().command(() -> core.lineage().end());
     }
 
+    /** Makes the member one of the cluster with that id, without a join. For a simulation that starts converged. */
+    public void assumeCluster(long id) {
+        context.loop().command(() -> core.lineage().assume(id));
+    }
+
     /** On the loop: returns what the member knows of the cluster that it comes from. */
     public OwnLineage lineage() {
         return core.lineage();

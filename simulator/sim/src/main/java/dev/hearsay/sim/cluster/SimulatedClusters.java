@@ -14,6 +14,7 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.feature.NoDataYet;
 import dev.hearsay.node.serf.SerfDelegate;
+import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.SimNode;
@@ -60,6 +61,9 @@ import org.jspecify.annotations.Nullable;
  * and wait for futures.
  */
 public final class SimulatedClusters implements AutoCloseable {
+    /** The lineage of members that start together. */
+    private static final long FIRST_CLUSTER = 8;
+
     private final FixtureSettings settings;
     private final Timeline timeline;
     private final Simulation simulation;
@@ -145,6 +149,9 @@ public final class SimulatedClusters implements AutoCloseable {
                 at(i).feature(DeferredJoin.class).allowEarlyReads();
             }
             seeking(i);
+            if (builder.together) {
+                at(i).feature(NodeSharedState.class).assumeCluster(FIRST_CLUSTER);
+            }
         }
     }
 
