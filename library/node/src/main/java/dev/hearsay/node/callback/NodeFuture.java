@@ -130,12 +130,19 @@ public final class NodeFuture<T> extends AwaitedFuture<T> {
         return outcome.getNow(otherwise);
     }
 
-    /** Overrides the method of Java 19. */
+    @Override
     public T resultNow() {
-        if (!isDone() || isCompletedExceptionally()) {
-            throw new IllegalStateException("there is no result: " + outcome);
-        }
-        return outcome.join();
+        return outcome.resultNow();
+    }
+
+    @Override
+    public Throwable exceptionNow() {
+        return outcome.exceptionNow();
+    }
+
+    @Override
+    public State state() {
+        return outcome.state();
     }
 
     @Override
