@@ -161,8 +161,8 @@
 
     <!--
       Every warning of Error Prone fails the build. Besides its defaults: on, what keeps a class honest; off, what asks for
-      Guava (StringSplitter), for annotations of its own (DoNotCallSuggester), or forbids a table indexed by enum (EnumOrdinal)
-      and the usual form of a tree visitor (VoidUsed).
+      Guava (StringSplitter), for annotations of its own (DoNotCallSuggester), or forbids a table indexed by enum (EnumOrdinal),
+      the usual form of a tree visitor (VoidUsed), and List.of() as a quick empty result (MixedMutabilityReturnType).
     -->
     <errorprone.checks>-XepDisableWarningsInGeneratedCode
       -XepExcludedPaths:.*/generated-sources/.*
@@ -178,6 +178,7 @@
       -Xep:WildcardImport:ERROR
       -Xep:DoNotCallSuggester:OFF
       -Xep:EnumOrdinal:OFF
+      -Xep:MixedMutabilityReturnType:OFF
       -Xep:StringSplitter:OFF
       -Xep:VoidUsed:OFF</errorprone.checks>
     <!-- Placeholders, which the profile "analysis" replaces. -->

@@ -68,7 +68,7 @@ public final class CacheLoadBench {
             }
             read(OPERATOR_SECONDS);
             if (kind == Kind.FIXED_WITH_FORCE_LEAVE) {
-                var unused = sim.cluster(lost + 1).forceLeave(sim.name(lost), false);
+                var _ = sim.cluster(lost + 1).forceLeave(sim.name(lost), false);
             }
             read(HOUR - OPERATOR_SECONDS);
         }

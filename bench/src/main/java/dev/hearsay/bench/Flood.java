@@ -148,12 +148,12 @@ public final class Flood {
         cluster.listen(event -> suspicions.addAndGet(event.kind() == MemberEvent.Kind.SUSPECTED ? 1 : 0));
         Runnable call = () -> {
             long began = System.nanoTime();
-            var unused = cluster.request(FLOODED, "hello", new byte[0]).whenComplete((reply, failure) -> {
+            var _ = cluster.request(FLOODED, "hello", new byte[0]).whenComplete((reply, failure) -> {
                 slowest.accumulateAndGet((System.nanoTime() - began) / 1_000_000, Math::max);
                 failed.addAndGet(failure == null ? 0 : 1);
             });
         };
-        var unused = Executors.newSingleThreadScheduledExecutor().scheduleAtFixedRate(call, 0, 100, MILLISECONDS);
+        var _ = Executors.newSingleThreadScheduledExecutor().scheduleAtFixedRate(call, 0, 100, MILLISECONDS);
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         while (input.readLine() != null) {
             System.out.printf("seen %d %d %d%n", suspicions.getAndSet(0), slowest.getAndSet(0), failed.getAndSet(0));
@@ -191,7 +191,7 @@ public final class Flood {
 
     private void flood(Kind kind, BooleanSupplier over) {
         while (!over.getAsBoolean()) {
-            var unused = call(kind, "k" + calls++ % 10_000).thenRun(succeeded::increment);
+            var _ = call(kind, "k" + calls++ % 10_000).thenRun(succeeded::increment);
         }
     }
 

@@ -82,7 +82,7 @@ public final class ServiceCatalog {
                     .withId(name + "-" + i)
                     .withTags("v1", "primary")
                     .withMeta(Map.of("zone", "eu-west-1a"));
-            var unused = members.get(i % members.size()).register(service, check);
+            var _ = members.get(i % members.size()).register(service, check);
         }
         if (!seen.await(60, TimeUnit.SECONDS)) {
             throw new IllegalStateException(seen.getCount() + " members lack instances of " + name + " after a minute");

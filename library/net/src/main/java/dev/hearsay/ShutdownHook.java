@@ -24,7 +24,7 @@ final class ShutdownHook extends Thread {
             String member = "member '" + cluster.self().name() + "'";
             throw Opening.abort(cluster, new HearsayException(member + " cannot start while the JVM exits", e));
         }
-        var unused = cluster.closed().whenComplete((closed, failure) -> {
+        var _ = cluster.closed().whenComplete((closed, failure) -> {
             try {
                 Runtime.getRuntime().removeShutdownHook(hook);
             } catch (IllegalStateException jvmIsExiting) {

@@ -45,7 +45,7 @@ public final class Browser {
     /** That of this machine. */
     public static Browser here() {
         return new Browser(System.getenv(), System.getProperty("os.name", ""), Terminal.out(), command -> {
-            var unused = new ProcessBuilder(command)
+            var _ = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();

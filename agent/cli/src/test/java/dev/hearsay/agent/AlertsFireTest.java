@@ -170,7 +170,7 @@ class AlertsFireTest {
                         int next = node;
                         pool.after(MINUTE.multipliedBy(2L * node), () -> {
                             write(pool, 5);
-                            var unused = pool.cluster(next).leave();
+                            var _ = pool.cluster(next).leave();
                         });
                         pool.after(
                                 MINUTE.multipliedBy(2L * node).plusSeconds(40),
@@ -267,7 +267,7 @@ class AlertsFireTest {
 
     private static void write(SimulatedClusters pool, int keys) {
         for (int i = 0; i < keys; i++) {
-            var unused = pool.cluster(0).state().map("m", Codec.TEXT).put("k" + i, "v");
+            var _ = pool.cluster(0).state().map("m", Codec.TEXT).put("k" + i, "v");
         }
     }
 

@@ -223,7 +223,7 @@ public final class Agent {
         LOG.info("Hearsay agent starting");
         cluster.feature(NodeArrival.class).keepRunningWithoutName();
         cluster.listen(this::stopIfNameLost);
-        var unused = cluster.closed()
+        var _ = cluster.closed()
                 .whenComplete((ok, broken) -> lifecycle.failed(
                         "The member has stopped" + (broken == null ? "" : ": " + broken.getMessage())));
     }

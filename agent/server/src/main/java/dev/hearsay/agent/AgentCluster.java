@@ -149,7 +149,7 @@ final class AgentCluster implements Cluster {
 
     private synchronized AgentServices makeServices() {
         if (services == null) {
-            var unused = node.services(); // Explains why a member has none.
+            var _ = node.services(); // Explains why a member has none.
             services = new AgentServices(node, servicesFile(), settings.scriptChecks());
         }
         return services;

@@ -49,7 +49,7 @@ final class JoinGate {
         this.untilSeeded = expectsOthers ? node.hold() : () -> {};
         node.limitEarlyWrites();
         node.bootstrap(mode);
-        var unused = node.ready();
+        var _ = node.ready();
         if (waits) {
             node.watch(this::onPhase);
         } else {

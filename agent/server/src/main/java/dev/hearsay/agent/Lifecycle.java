@@ -159,8 +159,7 @@ final class Lifecycle {
             out.println("==> No longer ready, and draining for " + Durations.text(time)
                     + " so that load balancers notice. A second signal ends that.");
             leave.drainPeriod(time);
-            var unused =
-                    leave.begin(GracefulLeave.WhenLate.WAIT).whenComplete((over, failure) -> drained.complete(null));
+            var _ = leave.begin(GracefulLeave.WhenLate.WAIT).whenComplete((over, failure) -> drained.complete(null));
             // The timeout is for a node whose loop stands still.
             drained.completeOnTimeout(null, time.toNanos(), TimeUnit.NANOSECONDS)
                     .join();

@@ -113,7 +113,7 @@ final class Reloading {
     }
 
     private void changeTags(Map<String, String> tags) {
-        var unused = cluster.tags(tags).whenComplete((ok, error) -> {
+        var _ = cluster.tags(tags).whenComplete((ok, error) -> {
             if (error != null) {
                 LOG.error("Failed to update tags: {}", error.getMessage());
             }

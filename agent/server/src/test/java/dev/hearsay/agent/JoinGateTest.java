@@ -272,7 +272,7 @@ class JoinGateTest {
             """)
     void waitingAgentSaysWhatEndsTheWaitAndNamesHostsOnlyIfAsked(boolean refused, String reason, String remedy) {
         nodes.crash(0);
-        var unused = refused ? nodes.wrongKey(2, true) : nodes.crash(2);
+        var _ = refused ? nodes.wrongKey(2, true) : nodes.crash(2);
         JoinGate gate = gate(1, true, WAIT);
         seeds(1, 0, 1, 2);
         nodes.run(WAIT.multipliedBy(2));

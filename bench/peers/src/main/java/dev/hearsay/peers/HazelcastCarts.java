@@ -76,7 +76,7 @@ public final class HazelcastCarts implements Carts {
     public CompletableFuture<Integer> add(int cart, int millis) {
         // Hazelcast's own futures run each dependent stage on another thread.
         CompletableFuture<Integer> reply = new CompletableFuture<>();
-        var unused = requireNonNull(carts)
+        var _ = requireNonNull(carts)
                 .submitToKey(cart, new Add(Integer.signum(millis), millis))
                 .handleAsync(
                         (items, failure) ->

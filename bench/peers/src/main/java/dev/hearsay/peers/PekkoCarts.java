@@ -64,7 +64,7 @@ public final class PekkoCarts implements Carts {
         return () -> {
             // This runs the coordinated shutdown, which hands the shards over and leaves.
             system.terminate();
-            var unused = system.getWhenTerminated().toCompletableFuture().join();
+            var _ = system.getWhenTerminated().toCompletableFuture().join();
         };
     }
 
@@ -109,7 +109,7 @@ public final class PekkoCarts implements Carts {
     public CompletableFuture<Integer> add(int cart, int millis) {
         // Pekko's own futures run each dependent stage on the common pool, which on two cores starts a thread for it.
         CompletableFuture<Integer> reply = new CompletableFuture<>();
-        var unused = Patterns.ask(requireNonNull(region), ((long) cart << Integer.SIZE) | millis, TIMEOUT)
+        var _ = Patterns.ask(requireNonNull(region), ((long) cart << Integer.SIZE) | millis, TIMEOUT)
                 .handleAsync(
                         (items, failure) -> failure == null
                                 ? reply.complete((Integer) items)

@@ -59,7 +59,7 @@ final class Ledger {
     <T> void call(String kind, CompletableFuture<T> call, Consumer<T> onSuccess) {
         Duration began = clock.get();
         openCalls++;
-        var unused = call.thenAccept(onSuccess).whenComplete((none, failure) -> {
+        var _ = call.thenAccept(onSuccess).whenComplete((none, failure) -> {
             openCalls--;
             time(kind, began);
             if (failure != null) {

@@ -106,7 +106,7 @@ final class Pod {
                 .random(address::hashCode)
                 .start()
                 .cache(APP);
-        var unused = cluster.leases().hold(APP).thenAccept(ledger::onLease);
+        var _ = cluster.leases().hold(APP).thenAccept(ledger::onLease);
     }
 
     /** Sends SIGTERM. The application writes a last key. */

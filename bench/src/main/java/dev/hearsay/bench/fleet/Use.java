@@ -45,7 +45,7 @@ enum Use {
     /** Starts the application on a member. */
     void start(SimulatedClusters sim, int node) {
         Cluster cluster = sim.cluster(node);
-        var unused = switch (this) {
+        var _ = switch (this) {
             case BARE, WRITES, EVENTS -> cluster;
             case SERVICE -> cluster.services().register(Service.of("web", 8080));
             case CACHE ->
@@ -58,7 +58,7 @@ enum Use {
                 yield sim.scheduler(node)
                         .schedule(
                                 () -> {
-                                    var unusedResult = cluster.topic("news").publish(PAYLOAD);
+                                    var _ = cluster.topic("news").publish(PAYLOAD);
                                 },
                                 4,
                                 TimeUnit.SECONDS);
@@ -77,7 +77,7 @@ enum Use {
                                     byte[] load = ByteBuffer.allocate(Long.BYTES)
                                             .putLong(sim.nanoTime(node))
                                             .array();
-                                    var unusedResult = cluster.state().fact("load", load);
+                                    var _ = cluster.state().fact("load", load);
                                 },
                                 0,
                                 1,
@@ -92,10 +92,10 @@ enum Use {
     /** Does one piece of the fleet's work, if there is any. */
     void work(Cluster cluster, int key) {
         if (includes(WRITES)) {
-            var unused = cluster.state().map("map", Codec.BYTES).put("key-" + key, PAYLOAD);
+            var _ = cluster.state().map("map", Codec.BYTES).put("key-" + key, PAYLOAD);
         }
         if (includes(EVENTS)) {
-            var unused = cluster.event("event", PAYLOAD);
+            var _ = cluster.event("event", PAYLOAD);
         }
     }
 }

@@ -71,7 +71,7 @@ final class Sites {
 
     private CompletableFuture<Tensors> after(int member, int millis, Tensors weights) {
         CompletableFuture<Tensors> due = new CompletableFuture<>();
-        var unused = sim.scheduler(member).schedule(() -> due.complete(weights), millis, MILLISECONDS);
+        var _ = sim.scheduler(member).schedule(() -> due.complete(weights), millis, MILLISECONDS);
         return due;
     }
 }

@@ -96,7 +96,7 @@ public final class CopyTrial {
         long longest = 0;
         long began = System.nanoTime();
         for (long before = began; before - began < TimeUnit.SECONDS.toNanos(SECONDS); calls++) {
-            var unused = counter.add(1).handle((total, failure) -> {
+            var _ = counter.add(1).handle((total, failure) -> {
                 failed.add(failure == null ? 0 : 1);
                 ended.increment();
                 return null;

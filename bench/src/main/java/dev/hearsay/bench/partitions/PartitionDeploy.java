@@ -80,7 +80,7 @@ public final class PartitionDeploy {
         }
         Duration signalled = clusters.run(OVERLAP).now();
         for (int old = first; old < end; old++) {
-            var unused = clusters.terminate(old)
+            var _ = clusters.terminate(old)
                     .thenRun(() -> shutdowns.add(clusters.now().minus(signalled)));
         }
         clusters.run(WAVE.minus(OVERLAP));

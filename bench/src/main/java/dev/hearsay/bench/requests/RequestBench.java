@@ -194,7 +194,7 @@ public final class RequestBench {
     }
 
     private static void chain(Echo echo, long end, long calls, CompletableFuture<Long> done) {
-        var unused = echo.call().whenComplete((answer, failure) -> {
+        var _ = echo.call().whenComplete((answer, failure) -> {
             if (failure != null) {
                 done.completeExceptionally(failure);
             } else if (System.nanoTime() < end) {

@@ -99,7 +99,7 @@ public final class MemberHost {
 
     private void shutDown(int number) {
         Cluster member = Objects.requireNonNull(members.remove(number));
-        var unused = member.shutdown();
+        var _ = member.shutdown();
         stopped.add(member.closed().thenApply(closed -> member.stats()));
     }
 

@@ -41,7 +41,7 @@ final class RunningMembers implements SeedSource {
     static void add(Cluster member) throws IOException {
         var address = member.self().address();
         Path file = Files.createFile(FOLDER.resolve(address.getHostString() + ":" + address.getPort()));
-        var unused = member.closed().thenRun(() -> remove(file));
+        var _ = member.closed().thenRun(() -> remove(file));
     }
 
     private static void remove(Path file) {

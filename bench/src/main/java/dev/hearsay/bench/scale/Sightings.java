@@ -63,7 +63,7 @@ final class Sightings {
                 event -> onMemberEvent(member, event.kind(), event.member().name()));
         cluster.onUserEvent(event -> add(member, event.name()));
         cluster.state().map(MAP, Codec.TEXT).watch((key, value) -> add(member, key));
-        var unused = cluster.closed().thenRun(() -> add(member, closed(member)));
+        var _ = cluster.closed().thenRun(() -> add(member, closed(member)));
     }
 
     void onMemberEvent(int member, MemberEvent.Kind kind, String subject) {

@@ -50,7 +50,7 @@ final class SimulatedMembers implements Testbed {
     @Override
     public void shutDown(int member) {
         members.remove(sim.cluster(member));
-        var unused = sim.cluster(member).shutdown();
+        var _ = sim.cluster(member).shutdown();
     }
 
     @Override

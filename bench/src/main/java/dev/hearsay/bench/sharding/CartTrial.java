@@ -68,7 +68,7 @@ final class CartTrial {
         }
         long ready = nowMillis();
         carts.connect(seeds(FIRST_PORT));
-        var unused = countLostItems();
+        var _ = countLostItems();
         print("from ready until all keys answer", (nowMillis() - ready) + " ms");
     }
 
@@ -79,7 +79,7 @@ final class CartTrial {
     }
 
     private void rate() {
-        var unusedWarmUp = callers.callsPerSecond(3_000);
+        var _ = callers.callsPerSecond(3_000);
         double rate = callers.callsPerSecond(8_000);
         double allowed = Math.min(Callers.COUNT, MEMBERS * Carts.CONCURRENCY) * 2_000.0 / (LEAST_MILLIS + MOST_MILLIS);
         print(

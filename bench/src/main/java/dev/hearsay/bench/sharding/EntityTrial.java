@@ -74,7 +74,7 @@ final class EntityTrial {
     }
 
     private void rate() {
-        var unusedWarmUp = callers.callsPerSecond(4_000);
+        var _ = callers.callsPerSecond(4_000);
         print("requests a second, " + Callers.COUNT + " callers", callers.callsPerSecond(8_000));
     }
 
@@ -103,7 +103,7 @@ final class EntityTrial {
 
     /** One member sends to itself. The first carts come before the baseline, to make what every partition or shard needs. */
     private void heap() throws InterruptedException {
-        var unusedShutdown = carts.serve(FIRST_PORT, addresses(IntStream.of(FIRST_PORT)));
+        var _ = carts.serve(FIRST_PORT, addresses(IntStream.of(FIRST_PORT)));
         load(0, CARTS);
         long before = Machine.heapUsed();
         load(CARTS, CARTS + IDLE_CARTS);
@@ -117,7 +117,7 @@ final class EntityTrial {
             int cart = i;
             open.acquire();
             // The second attempt is for a cluster that is still forming.
-            var unused = carts.add(cart, 0)
+            var _ = carts.add(cart, 0)
                     .exceptionallyCompose(failure -> carts.add(cart, 0))
                     .whenComplete((items, failure) -> {
                         if (failure != null && failures.getAndIncrement() == 0) {

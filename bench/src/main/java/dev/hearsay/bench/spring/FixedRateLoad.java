@@ -30,13 +30,13 @@ final class FixedRateLoad {
     record Outcome(int calls, long perSecond, List<Long> failures) {}
 
     void start(String url) {
-        var unused = clock.scheduleAtFixedRate(() -> call(url), 0, 1_000_000 / CALLS_PER_SECOND, TimeUnit.MICROSECONDS);
+        var _ = clock.scheduleAtFixedRate(() -> call(url), 0, 1_000_000 / CALLS_PER_SECOND, TimeUnit.MICROSECONDS);
     }
 
     private void call(String url) {
         open.acquireUninterruptibly();
         calls.incrementAndGet();
-        var unused = Deployment.get(url).whenComplete((body, failure) -> {
+        var _ = Deployment.get(url).whenComplete((body, failure) -> {
             if (failure != null) {
                 failures.add(System.nanoTime());
             }

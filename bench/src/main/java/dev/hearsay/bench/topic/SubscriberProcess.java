@@ -65,7 +65,7 @@ public final class SubscriberProcess implements AutoCloseable {
             LONG.setRelease(board, 0, count + 1);
         });
         System.out.println(READY);
-        var unused = System.in.readAllBytes();
+        var _ = System.in.readAllBytes();
         System.exit(0);
     }
 

@@ -81,7 +81,7 @@ final class Averaging {
                 1, PIECES_IN_FLIGHT / Math.max(PeerChoice.PEERS, chosen.peers().size()));
         skipped.putAll(chosen.skipped());
         chosen.peers().forEach(offer -> sources.add(new Source(offer)));
-        var unused = listed.thenRun(this::proceed);
+        var _ = listed.thenRun(this::proceed);
     }
 
     private Transfer pull(Offer offer) {
@@ -105,7 +105,7 @@ final class Averaging {
             while (!result.isDone() && !sources.isEmpty() && block < layout.blocks()) {
                 for (Source source : sources) {
                     if (!source.transfer.ready().isDone()) {
-                        var unused = source.transfer.ready().whenComplete((reply, failure) -> proceed());
+                        var _ = source.transfer.ready().whenComplete((reply, failure) -> proceed());
                         return;
                     }
                 }

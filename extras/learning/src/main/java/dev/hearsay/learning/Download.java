@@ -28,7 +28,7 @@ final class Download {
         try {
             while (!result.isDone()) {
                 if (!transfer.ready().isDone()) {
-                    var unused = transfer.ready().whenComplete((reply, failure) -> proceed());
+                    var _ = transfer.ready().whenComplete((reply, failure) -> proceed());
                     return;
                 }
                 add(transfer.take());

@@ -112,7 +112,7 @@ public final class Models {
     synchronized void withdrawPlaceholder(LocalModel model, HeldVersions.Version placeholder) {
         if (placeholder.equals(model.versions.current()) && offered.remove(model.name, model)) {
             model.withdraw();
-            var unused = Facts.withdraw(cluster.state(), model.name);
+            var _ = Facts.withdraw(cluster.state(), model.name);
         }
     }
 

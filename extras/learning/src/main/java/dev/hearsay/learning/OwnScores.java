@@ -37,7 +37,7 @@ final class OwnScores {
         histories.put(key, history);
         if (histories.size() > MAX_SCORES) {
             Iterator<String> keys = histories.keySet().iterator();
-            var unused = state.removeFact(keys.next());
+            var _ = state.removeFact(keys.next());
             keys.remove();
         }
         return state.fact(key, Facts.scoreValue(history));

@@ -42,7 +42,7 @@ final class Pace {
             next.run();
             return;
         }
-        var unused = time.after(POLL)
+        var _ = time.after(POLL)
                 .thenRun(() -> poll(trainers, deadline, call, next))
                 .exceptionally(failure -> {
                     call.completeExceptionally(failure);

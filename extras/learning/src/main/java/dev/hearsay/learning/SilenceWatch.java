@@ -39,7 +39,7 @@ final class SilenceWatch {
     synchronized CompletableFuture<byte[]> request(Pull pull) {
         CompletableFuture<byte[]> piece = cluster.request(member, PIECE, pull);
         due.add(piece);
-        var unused = piece.whenComplete((reply, failure) -> forgetEnded());
+        var _ = piece.whenComplete((reply, failure) -> forgetEnded());
         if (!watching) {
             watching = true;
             probeLater();
@@ -52,7 +52,7 @@ final class SilenceWatch {
     }
 
     private void probeLater() {
-        var unused = cluster.feature(NodeTime.class).after(PROBE_INTERVAL).thenRun(this::probe);
+        var _ = cluster.feature(NodeTime.class).after(PROBE_INTERVAL).thenRun(this::probe);
     }
 
     private void probe() {
@@ -64,7 +64,7 @@ final class SilenceWatch {
         if (awaited.isEmpty()) {
             return;
         }
-        var unused = cluster.request(member, PROBE, Pull.ofFile("")).whenComplete((reply, failure) -> {
+        var _ = cluster.request(member, PROBE, Pull.ofFile("")).whenComplete((reply, failure) -> {
             if (failure instanceof RequestTimeoutException && awaited.stream().noneMatch(CompletableFuture::isDone)) {
                 awaited.forEach(piece -> piece.completeExceptionally(failure));
             }

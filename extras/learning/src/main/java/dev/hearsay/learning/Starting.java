@@ -55,7 +55,7 @@ final class Starting extends WaitingCall<InitialModel> {
 
     void start() {
         // Begins a join that a framework has deferred.
-        var unused = cluster.ready();
+        var _ = cluster.ready();
         begin(this::look, () -> {
             if (result.isCompletedExceptionally() && own.placeholder()) {
                 models.withdrawPlaceholder(model, own);

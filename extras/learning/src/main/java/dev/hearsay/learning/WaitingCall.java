@@ -34,7 +34,7 @@ abstract class WaitingCall<R> {
 
     /** Takes the first step after one poll, and runs {@code onEnd} however the call ends. */
     final void begin(Runnable firstStep, Runnable onEnd) {
-        var unused = result.whenComplete((value, failure) -> {
+        var _ = result.whenComplete((value, failure) -> {
             awaited.cancel(false);
             onEnd.run();
         });
@@ -60,7 +60,7 @@ abstract class WaitingCall<R> {
     /** Takes the next step unless the call has ended. What a step throws ends the call. */
     final <T> void then(CompletableFuture<T> future, Consumer<Throwable> onFailure, Consumer<T> onSuccess) {
         awaited = future;
-        var unused = future.whenComplete((value, failure) -> {
+        var _ = future.whenComplete((value, failure) -> {
             if (result.isDone()) {
                 return;
             }

@@ -38,7 +38,7 @@ class FailuresTest {
     void finishWithTooFewHasOfferedItsModelAndSucceedsLater() {
         assertEquals("effect, retry", verdict(() -> caller.finish(OWN, 1, ofSeconds(5), 2)));
         assertEquals(OWN, await(witness.fetch("n0")));
-        var unused = witness.finish(OWN, 1, ofMinutes(1), 2);
+        var _ = witness.finish(OWN, 1, ofMinutes(1), 2);
         await(caller.finish(OWN, 1, ofMinutes(1), 2));
     }
 
@@ -59,7 +59,7 @@ class FailuresTest {
         RequestType<byte[], byte[]> poll = RequestType.of("poll").withTimeout(ofMinutes(9));
         sim.cluster(1).onRequestAsync(poll, request -> new CompletableFuture<>());
         for (int i = 0; i < MessageConfig.DEFAULTS.maxRequestsInFlight(); i++) {
-            var unused = sim.cluster(0).request("n1", poll, new byte[0]);
+            var _ = sim.cluster(0).request("n1", poll, new byte[0]);
         }
         var start = caller.start(OWN, ofSeconds(5), 1);
 

@@ -178,7 +178,7 @@ class PromisesTest {
                     check(failure == null, "a call failed: " + failure);
                     callBegan = null;
                     checkMerge(merge, own);
-                    var unused = sim.scheduler(node).schedule(this::step, random.nextInt(3000), MILLISECONDS);
+                    var _ = sim.scheduler(node).schedule(this::step, random.nextInt(3000), MILLISECONDS);
                 });
                 Tensors bad = random.nextBoolean() ? Samples.vector(7) : NOT_FINITE;
                 assertThrows(IllegalArgumentException.class, () -> model.average(bad, 1));
@@ -226,7 +226,7 @@ class PromisesTest {
             /** Runs the checks in a timer, because a future would swallow their failure. */
             <T> void then(CompletableFuture<T> future, BiConsumer<T, Throwable> checks) {
                 var scheduler = sim.scheduler(node);
-                var unused = future.whenComplete(
+                var _ = future.whenComplete(
                         (result, failure) -> scheduler.execute(() -> checks.accept(result, failure)));
             }
 

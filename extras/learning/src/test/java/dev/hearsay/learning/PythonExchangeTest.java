@@ -41,7 +41,7 @@ class PythonExchangeTest {
         assertArrayEquals(halves.floats("as-f32"), halves.floats("every-f16"));
 
         SimulatedClusters sim = SimulatedClusters.of(2).together().start();
-        var unused = Models.of(sim.cluster(1)).model("m").average(read("other"), 1);
+        var _ = Models.of(sim.cluster(1)).model("m").average(read("other"), 1);
         sim.run(ofSeconds(1));
         write("merged", sim.await(Models.of(sim.cluster(0)).model("m").average(one, 1), ofSeconds(10)));
         write(

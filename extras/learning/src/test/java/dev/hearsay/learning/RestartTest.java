@@ -50,7 +50,7 @@ class RestartTest {
     private void killOneAfter(int seconds) {
         IntStream.range(0, 4).forEach(node -> runs.add(train(node)));
         sim.run(ofSeconds(seconds)).crash(3);
-        var unused = runs.remove(3);
+        var _ = runs.remove(3);
     }
 
     private void restartAfter(int seconds) {
@@ -102,7 +102,7 @@ class RestartTest {
         sim.await(model(0).average(vector(1), 0), WAIT);
         var first = model(0).start(vector(1), WAIT, 2);
         sim.run(ofSeconds(10));
-        var unused = model(1).start(vector(0), WAIT, 2);
+        var _ = model(1).start(vector(0), WAIT, 2);
         assertEquals(List.of("n0", "n1"), sim.await(first, WAIT).members());
     }
 

@@ -40,7 +40,7 @@ final class Samples {
                 new HeldVersions.Version(1, 1, 1, Stage.TRAINING, tensors, new Layout(tensors.header), false);
         versions.post(version);
         cluster.onRequest(Pull.TYPE, request -> versions.answer(request.payload()));
-        var unused = Facts.announce(cluster.state(), "m", version, 1);
+        var _ = Facts.announce(cluster.state(), "m", version, 1);
         return versions;
     }
 }

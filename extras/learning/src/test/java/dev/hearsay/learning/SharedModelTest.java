@@ -53,7 +53,7 @@ class SharedModelTest {
     /** Posts at the same moment, so that nobody sees another yet, and all keep their age. */
     private void postTogether(long[] ages, float... values) {
         for (int i = 0; i < values.length; i++) {
-            var unused = model(i + 1).average(vector(values[i]), ages[i]);
+            var _ = model(i + 1).average(vector(values[i]), ages[i]);
         }
         sim.run(ofSeconds(1));
     }
@@ -244,10 +244,10 @@ class SharedModelTest {
     @Test
     void whatAMemberHoldsIsBounded() {
         for (int i = 0; i <= OwnScores.MAX_SCORES; i++) {
-            var unused = model(0).score("n0", "metric " + i, i);
+            var _ = model(0).score("n0", "metric " + i, i);
         }
         for (int i = 0; i < Models.MAX_MODELS; i++) {
-            var unused = Models.of(sim.cluster(0)).model("model " + i).average(vector(1), 1);
+            var _ = Models.of(sim.cluster(0)).model("model " + i).average(vector(1), 1);
         }
         sim.run(ofSeconds(1));
         assertEquals(OwnScores.MAX_SCORES, model(0).scores().size());

@@ -93,7 +93,7 @@ class StartTest {
     void aRestartedNodeWaitsUntilItHasJoinedAndGetsAPeersPost() {
         train(0, 1, 10);
         sim.crash(2).isolate(2);
-        var unused = sim.restart(2).lifecycle().hold();
+        var _ = sim.restart(2).lifecycle().hold();
         String message =
                 String.valueOf(failure(model(2).start(FRESH, ofSeconds(5), 1)).getMessage());
         assertTrue(message.startsWith("this member has not joined"), message);
@@ -186,7 +186,7 @@ class StartTest {
     @CsvSource({"1, 2", "45, 5"})
     void aMemberThatMergesOnlyFinishedOnesIsWarned(int earlierCalls, int harmlessCalls) {
         IntStream.range(0, earlierCalls).forEach(call -> train(1, 0, 1));
-        var unused = model(0).finish(vector(8), 1, HOUR, 2);
+        var _ = model(0).finish(vector(8), 1, HOUR, 2);
         sim.run(ofSeconds(1));
         for (int call = 0; call < harmlessCalls; call++) {
             assertEquals(Optional.empty(), train(1, 0, 1).warning());

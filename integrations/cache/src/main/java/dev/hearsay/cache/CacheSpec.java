@@ -23,7 +23,7 @@ final class CacheSpec {
         }
         try {
             CaffeineSpec parsed = CaffeineSpec.parse(spec);
-            var unused = Caffeine.from(parsed); // Checks the ranges.
+            var _ = Caffeine.from(parsed); // Checks the ranges.
             return parsed;
         } catch (RuntimeException e) {
             throw new IllegalArgumentException(

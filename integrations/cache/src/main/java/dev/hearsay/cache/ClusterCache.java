@@ -266,7 +266,7 @@ public final class ClusterCache<K, V> {
         // thenCompose turns whatever the loader throws into a failure.
         CompletableFuture<V> loading = CompletableFuture.completedFuture(key).thenCompose(loader);
         entry.loader = null;
-        var unused = loading.whenComplete((value, failure) -> {
+        var _ = loading.whenComplete((value, failure) -> {
             if (value == null) {
                 entries.remove(key, entry);
             }

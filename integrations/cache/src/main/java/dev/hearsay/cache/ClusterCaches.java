@@ -129,12 +129,12 @@ public final class ClusterCaches implements AutoCloseable {
         Future<?> ticks = scheduler.scheduleWithFixedDelay(
                 this::tick, group.heartbeatNanos(), group.heartbeatNanos(), TimeUnit.NANOSECONDS);
         onClose.push(() -> ticks.cancel(false));
-        var unused = cluster.closed().whenComplete((done, failure) -> close());
+        var _ = cluster.closed().whenComplete((done, failure) -> close());
     }
 
     private void startReporter() {
         try {
-            var unused = group.cluster().pool();
+            var _ = group.cluster().pool();
             Reporter started = new Reporter(group, publisher, freshness, scheduler);
             onClose.push(started.collect()::close);
             onClose.push(confirmer.serve(scheduler)::close);
@@ -177,7 +177,7 @@ public final class ClusterCaches implements AutoCloseable {
     private void repeatUnknownCommits() {
         for (Invalidation invalidation : unknownCommits.takeDue()) {
             local.apply(invalidation);
-            var unused = publisher.offer(invalidation);
+            var _ = publisher.offer(invalidation);
         }
     }
 

@@ -192,7 +192,7 @@ final class Freshness {
         long now = group.ticker().read();
         for (String member : members) {
             if (checking.add(member)) {
-                var unused = group.cluster().pool().isGone(member).whenComplete((gone, failure) -> {
+                var _ = group.cluster().pool().isGone(member).whenComplete((gone, failure) -> {
                     checking.remove(member);
                     if (failure == null && gone) {
                         onGone(member, now);

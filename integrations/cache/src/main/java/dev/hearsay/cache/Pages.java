@@ -54,7 +54,7 @@ final class Pages {
     /** Removes the expired pages, and writes those that the next heartbeat needs. */
     void update() {
         while (hasExpired()) {
-            var unused = group.cluster()
+            var _ = group.cluster()
                     .state()
                     .removeFact(key(group, published.pollFirstEntry().getKey()));
         }
@@ -69,7 +69,7 @@ final class Pages {
             long page = start / SIZE;
             long end = Math.min(rest.end(), (page + 1) * SIZE);
             Batch content = new Batch(new Position(rest.start().session(), start), rest.between(start, end));
-            var unused = group.cluster().state().fact(key(group, page), content.encode());
+            var _ = group.cluster().state().fact(key(group, page), content.encode());
             published.put(page, end);
             start = end;
         }

@@ -81,7 +81,7 @@ final class Publisher {
         } else if (now - sentNanos >= BATCH_NANOS) {
             publish();
         } else if (!scheduled) {
-            var unused = scheduler.schedule(this::publish, sentNanos + BATCH_NANOS - now, TimeUnit.NANOSECONDS);
+            var _ = scheduler.schedule(this::publish, sentNanos + BATCH_NANOS - now, TimeUnit.NANOSECONDS);
             scheduled = true;
         }
         return true;
@@ -178,7 +178,7 @@ final class Publisher {
         Heartbeat heartbeat = log.heartbeat(sentNanos, retired && openWrites == 0, failed, mode, writtenBy);
         updateWill(heartbeat);
         written = heartbeat.encode();
-        var unused = group.cluster()
+        var _ = group.cluster()
                 .state()
                 .fact(group.factKey(), written)
                 .whenComplete((done, failure) -> written(failure));
@@ -196,7 +196,7 @@ final class Publisher {
         will = heartbeat;
         // Sessions of one process share a key, so that reopening the caches adds no fact.
         long id = writtenBy.isKnown() ? Integer.toUnsignedLong(writtenBy.process()) : heartbeat.session();
-        var unused = group.cluster()
+        var _ = group.cluster()
                 .state()
                 .fact(Wills.keyPrefix(group) + Long.toHexString(id), heartbeat.encode())
                 .whenComplete((done, failure) -> {

@@ -135,7 +135,7 @@ final class Reporter {
                 : group.cluster().request(member, type, report.encode()).thenApply(Summary::decode);
         contact.waiting = true;
         contact.askedNanos = asked;
-        var unused = answer.whenComplete((summary, failure) -> onAnswer(member, contact, report, asked, summary));
+        var _ = answer.whenComplete((summary, failure) -> onAnswer(member, contact, report, asked, summary));
     }
 
     private synchronized void onAnswer(
@@ -157,7 +157,7 @@ final class Reporter {
             report(member, contact);
         } else if (contact.extraReports > 0 && publisher.active()) {
             contact.extraReports--;
-            var unused = scheduler.schedule(
+            var _ = scheduler.schedule(
                     () -> report(member, contact), group.heartbeatNanos() / (1 + EXTRA_REPORTS), TimeUnit.NANOSECONDS);
         }
     }

@@ -48,7 +48,7 @@ class ConfirmTest {
     @Test
     void drainingInstanceConfirms() {
         assertTrue(sim.cluster(1).gracefulLeave().admit(new CompletableFuture<>()));
-        var unused = sim.cluster(1).leave();
+        var _ = sim.cluster(1).leave();
         sim.run(ofSeconds(1));
         app.change(0, 1);
         sim.await(app.caches.get(0).confirm(), ofMillis(100));

@@ -78,7 +78,7 @@ class HealthyOperationsTest {
         ranked.forEach(node -> app.read(node, UNCHANGED));
         app.sim.run(ofMillis(millis));
         for (int rank = 0; rank < 4; rank++) {
-            var unused = app.sim.cluster(ranked.get(rank)).leave();
+            var _ = app.sim.cluster(ranked.get(rank)).leave();
             app.sim.run(ofMillis(rank % 2 * 1900L));
         }
         app.sim.run(ofSeconds(7));
@@ -129,7 +129,7 @@ class HealthyOperationsTest {
         Supplier<Report> report = () -> new Report(epoch, 0, clock.read(), position, List.of(), List.of());
         collector.onReport("n2", report.get());
 
-        var unused = app.sim.cluster(2).leave();
+        var _ = app.sim.cluster(2).leave();
         app.sim.run(ofMillis(1500));
 
         assertEquals(clock.read(), collector.onReport("n1", report.get()).punctualNanos());

@@ -99,7 +99,7 @@ class UnlistedSendersTest {
     @Test
     void forcedLeaveEndsTheWaitForAnUnlistedInstance() {
         Instances app = readerJoinsDuringASplit();
-        var unused = app.sim.cluster(1).forceLeave("n3", false);
+        var _ = app.sim.cluster(1).forceLeave("n3", false);
         app.sim.run(ofSeconds(3));
         assertTrue(app.keepsValues(0));
     }

@@ -132,7 +132,7 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
                 await(request, "get the lock").ifPresent(grant -> byName.put(name, grant));
             } finally {
                 if (!byName.containsKey(name) && !request.cancel(false)) {
-                    var unused = request.thenAccept(grant -> grant.ifPresent(Grant::release));
+                    var _ = request.thenAccept(grant -> grant.ifPresent(Grant::release));
                 }
             }
             return byName.containsKey(name);
@@ -229,12 +229,11 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
 
         Lock watch() {
             long nanos = TimeUnit.NANOSECONDS.convert(until(lockConfiguration.getLockAtMostUntil()));
-            var unused = overdue.completeOnTimeout(true, nanos, TimeUnit.NANOSECONDS)
-                    .thenAccept(passed -> {
-                        if (passed) {
-                            onOverdue();
-                        }
-                    });
+            var _ = overdue.completeOnTimeout(true, nanos, TimeUnit.NANOSECONDS).thenAccept(passed -> {
+                if (passed) {
+                    onOverdue();
+                }
+            });
             return this;
         }
 

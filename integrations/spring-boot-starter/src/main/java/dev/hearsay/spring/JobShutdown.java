@@ -53,7 +53,7 @@ final class JobShutdown extends LifecycleStep implements ApplicationListener<Con
             return false;
         }
         open.add(work);
-        var unused = ended.thenRun(() -> open.remove(work));
+        var _ = ended.thenRun(() -> open.remove(work));
         return true;
     }
 

@@ -180,7 +180,7 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
     public Optional<String> beginJoin() {
         try {
             if (!begun) {
-                var unused = InvalidPropertyException.naming("hearsay.seeds", join(member())::begin);
+                var _ = InvalidPropertyException.naming("hearsay.seeds", join(member())::begin);
             }
             return Optional.empty();
         } catch (SourceInCreation e) {

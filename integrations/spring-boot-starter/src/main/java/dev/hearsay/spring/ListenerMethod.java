@@ -211,7 +211,7 @@ final class ListenerMethod implements Cluster.Listener, StateListener {
     private void answer(IncomingQuery query) {
         Object answer = target().callAndWait(query);
         if (answer != null) {
-            var unused = query.respond(target().encode(answer)).exceptionally(failure -> {
+            var _ = query.respond(target().encode(answer)).exceptionally(failure -> {
                 log.warn("The answer of {} was not sent", declared, failure);
                 return null;
             });

@@ -31,7 +31,7 @@ final class MemberAvailability extends ApplicationAvailabilityBean {
         boolean first = !ready.isDone() && !withheld.getAndSet(true);
         super.onApplicationEvent(event);
         if (first) {
-            var unused = ready.thenRunAsync(this::release);
+            var _ = ready.thenRunAsync(this::release);
         }
     }
 

@@ -26,7 +26,7 @@ final class Observations {
             stop(observation, failure);
             throw failure;
         }
-        var unused = stage.whenComplete((value, failure) -> stop(observation, failure));
+        var _ = stage.whenComplete((value, failure) -> stop(observation, failure));
         return stage;
     }
 

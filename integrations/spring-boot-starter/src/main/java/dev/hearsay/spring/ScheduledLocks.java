@@ -121,7 +121,7 @@ final class ScheduledLocks implements ApplicationListener<ContextRefreshedEvent>
             Runnable note = () -> cluster.feature(JobOffers.class).noteRun(job.name, id, validFor);
             note.run();
             if (job.tasks.stream().anyMatch(FixedDelayTask.class::isInstance)) {
-                var unused = ended.thenRun(note);
+                var _ = ended.thenRun(note);
             }
         }
     }

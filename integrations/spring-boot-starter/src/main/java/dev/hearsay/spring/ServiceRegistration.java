@@ -100,7 +100,7 @@ final class ServiceRegistration extends LifecycleStep
             checks = executor;
             context.getBean(ProbeResults.class).onDown(() -> acceptTraffic(false));
             long nanos = checkInterval.toNanos();
-            var unused = executor.scheduleWithFixedDelay(this::checkGroup, nanos, nanos, TimeUnit.NANOSECONDS);
+            var _ = executor.scheduleWithFixedDelay(this::checkGroup, nanos, nanos, TimeUnit.NANOSECONDS);
             ifMemberHasLifecycle(
                     any -> cluster.feature(DeferredJoin.class).checkReadinessWith(() -> onPossibleSplit(executor)));
         }
@@ -129,14 +129,13 @@ final class ServiceRegistration extends LifecycleStep
     /** Holds no lock while the indicators run, so that one that hangs cannot delay the shutdown. */
     private void checkGroup() {
         CompletableFuture<Void> answered = new CompletableFuture<>();
-        var unused = answered.orTimeout(SLOW_CHECK.toNanos(), TimeUnit.NANOSECONDS)
-                .exceptionally(timeout -> {
-                    log.warn(
-                            "The readiness group has not answered for {} s, so this instance leaves its entities to others",
-                            SLOW_CHECK.toSeconds());
-                    acceptTraffic(false);
-                    return null;
-                });
+        var _ = answered.orTimeout(SLOW_CHECK.toNanos(), TimeUnit.NANOSECONDS).exceptionally(timeout -> {
+            log.warn(
+                    "The readiness group has not answered for {} s, so this instance leaves its entities to others",
+                    SLOW_CHECK.toSeconds());
+            acceptTraffic(false);
+            return null;
+        });
         Result result = check();
         answered.complete(null);
         synchronized (this) {

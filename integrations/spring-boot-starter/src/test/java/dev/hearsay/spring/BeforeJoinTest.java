@@ -121,7 +121,7 @@ class BeforeJoinTest {
         await().atMost(BOUND).until(() -> calls.size() == 2);
 
         inConstructor(findingSeedsBy(way), cluster -> {
-                    var unused = startJobs(cluster, calls);
+                    var _ = startJobs(cluster, calls);
                     await().during(Duration.ofMillis(500)).until(() -> calls.size() == 2);
                     return cluster.members().size();
                 })
@@ -157,7 +157,7 @@ class BeforeJoinTest {
     @Test
     void aConstructorsRequestToAKeyWaitsForTheJoinBeforeItsTimeoutBegins() {
         RequestType<byte[], byte[]> type = RequestType.of("read");
-        var unused = running.entities("lot", key -> key)
+        var _ = running.entities("lot", key -> key)
                 .onRequest(type, (lot, row) -> row)
                 .build();
         inConstructor(seeded, cluster -> {

@@ -48,6 +48,6 @@ class ClaimJobTest {
     }
 
     private static void scrape(SimpleMeterRegistry registry) {
-        var unused = registry.get("hearsay.members_live").gauge().value();
+        var _ = registry.get("hearsay.members_live").gauge().value();
     }
 }

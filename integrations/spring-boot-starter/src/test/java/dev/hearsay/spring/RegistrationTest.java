@@ -125,7 +125,7 @@ class RegistrationTest {
         };
         withReadinessGroup(indicator, "20ms").run(context -> {
             Cluster cluster = context.getBean(Cluster.class);
-            var unused = cluster.entities("lot", key -> key)
+            var _ = cluster.entities("lot", key -> key)
                     .onRequest(RequestType.of("read"), (lot, row) -> row)
                     .build();
             Callable<String> holds = () -> cluster.self().tags().getOrDefault(Partitions.HOLDS_TAG, "!");

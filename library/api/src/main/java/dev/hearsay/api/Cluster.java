@@ -214,7 +214,7 @@ public interface Cluster extends AutoCloseable {
         return onQuery(name, query -> {
             R reply = handler.apply(question.decode(query.payload().toArray()));
             if (reply != null) {
-                var unused = query.respond(answer.encode(reply));
+                var _ = query.respond(answer.encode(reply));
             }
         });
     }

@@ -57,7 +57,7 @@ public interface Lifecycle {
                 ready.completeExceptionally(new HearsayStateException(Verdict.REFUSED, reason()));
             }
         });
-        var unused = ready.whenComplete((none, failure) -> watch.close());
+        var _ = ready.whenComplete((none, failure) -> watch.close());
         return ready;
     }
 

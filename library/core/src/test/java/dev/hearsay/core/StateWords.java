@@ -13,31 +13,24 @@ final class StateWords {
     private StateWords() {}
 
     static String of(StateFrame frame) {
-        if (frame instanceof StateFrame.News news) {
-            return "news"
-                    + news.entries().stream()
-                            .map(each -> " " + of(each.entry()) + " hops " + each.hops())
-                            .collect(Collectors.joining())
-                    + (news.announced().isEmpty() ? "" : " has" + hashes(news.announced()))
-                    + (news.large().isEmpty() ? "" : " has large" + hashes(news.large()));
-        } else if (frame instanceof StateFrame.Want want) {
-            return "want" + hashes(want.hashes());
-        } else if (frame instanceof StateFrame.Summary summary) {
-            return (summary.answer() ? "the same, exchange " : "exchange ") + summary.number() + ": " + summary.count()
-                    + " entries with sum" + hash(summary.sum());
-        } else if (frame instanceof StateFrame.MoreCells more) {
-            return "exchange " + more.number() + ": want " + more.count() + " cells";
-        } else if (frame instanceof StateFrame.Cells cells) {
-            return "exchange " + cells.number() + ": " + cells.cells().size() + " cells of " + cells.count()
-                    + " entries";
-        } else if (frame instanceof StateFrame.FetchAll all) {
-            return "want all" + (all.after() == null ? "" : " behind " + of(all.after()));
-        } else if (frame instanceof StateFrame.Chunk chunk) {
-            return "chunk" + entries(chunk.entries()) + (chunk.more() ? " and more" : "") + " of " + chunk.total();
-        } else if (frame instanceof StateFrame.Relayed batch) {
-            return "relayed" + entries(batch.entries());
-        }
-        return "offer" + entries(((StateFrame.Offer) frame).entries());
+        return switch (frame) {
+            case StateFrame.News news -> "news"
+                        + news.entries().stream()
+                                .map(each -> " " + of(each.entry()) + " hops " + each.hops())
+                                .collect(Collectors.joining())
+                        + (news.announced().isEmpty() ? "" : " has" + hashes(news.announced()))
+                        + (news.large().isEmpty() ? "" : " has large" + hashes(news.large()));
+            case StateFrame.Want want -> "want" + hashes(want.hashes());
+            case StateFrame.Summary summary -> (summary.answer() ? "the same, exchange " : "exchange ") + summary.number() + ": "
+                        + summary.count() + " entries with sum" + hash(summary.sum());
+            case StateFrame.MoreCells more -> "exchange " + more.number() + ": want " + more.count() + " cells";
+            case StateFrame.Cells cells -> "exchange " + cells.number() + ": " + cells.cells().size() + " cells of " + cells.count()
+                        + " entries";
+            case StateFrame.FetchAll all -> "want all" + (all.after() == null ? "" : " behind " + of(all.after()));
+            case StateFrame.Chunk chunk -> "chunk" + entries(chunk.entries()) + (chunk.more() ? " and more" : "") + " of " + chunk.total();
+            case StateFrame.Relayed batch -> "relayed" + entries(batch.entries());
+            case StateFrame.Offer offer -> "offer" + entries(offer.entries());
+        };
     }
 
     /** What is told about shared state; null if it is about something else. */

@@ -306,7 +306,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
 
     /** Internal: runs the action when the member has stopped, before {@link #close} returns. */
     public final void beforeFree(Runnable action) {
-        var unused = stopped.thenRun(action);
+        var _ = stopped.thenRun(action);
     }
 
     /**

@@ -145,7 +145,7 @@ final class SnapshotKeeper implements Remembered {
         lifecycle.onSnapshot(this);
         started = lifecycle;
         if (namesOthers) {
-            var unused = loop.schedule(() -> expire(cluster), config.reapFailedAfterNanos(), TimeUnit.NANOSECONDS);
+            var _ = loop.schedule(() -> expire(cluster), config.reapFailedAfterNanos(), TimeUnit.NANOSECONDS);
             attempt(cluster, loop, config.reconnectIntervalNanos(), addresses(cluster), 0);
             lifecycle.when(() -> lifecycle.hasArrived() && !lifecycle.founded(), () -> adoptList(cluster));
         }
@@ -202,7 +202,7 @@ final class SnapshotKeeper implements Remembered {
                                 "join a running member, or " + SilentMembers.ifStopped("force-leave it"));
             }
             if (intervalNanos > 0) {
-                var unused = loop.schedule(
+                var _ = loop.schedule(
                         () -> attempt(cluster, loop, intervalNanos, addresses(cluster), 0),
                         intervalNanos,
                         TimeUnit.NANOSECONDS);
@@ -212,7 +212,7 @@ final class SnapshotKeeper implements Remembered {
         int to = Math.min(known.size(), from + TRIED_AT_ONCE);
         List<String> tried = known.subList(from, to);
         log.info("member '{}' attempts to re-join members that it remembers: {}", cluster.nodeName(), tried);
-        var unused = cluster.rejoin(tried)
+        var _ = cluster.rejoin(tried)
                 .whenComplete((result, failure) -> cluster.execute(() -> {
                     List<String> others = new ArrayList<>(known);
                     boolean some = result != null && others.removeAll(own(result));

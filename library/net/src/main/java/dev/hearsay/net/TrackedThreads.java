@@ -84,7 +84,7 @@ final class TrackedThreads {
 
     /** Waits and then runs the action, on the JVM's common pool, so that all of our threads can end meanwhile. */
     static void afterwards(Wait wait, Runnable next) {
-        var unused = CompletableFuture.runAsync(() -> {
+        var _ = CompletableFuture.runAsync(() -> {
             try {
                 wait.run();
             } catch (InterruptedException e) {

@@ -86,7 +86,7 @@ class BrokenNodeTest {
         try (Nodes nodes = Nodes.onOneLoop()) {
             Cluster node = nodes.cluster("n", 2).get(0);
             node.request("n1", "hearsay.echo", new byte[1]).join();
-            var unused = nodes.loop().shutdownGracefully(0, 0, TimeUnit.SECONDS);
+            var _ = nodes.loop().shutdownGracefully(0, 0, TimeUnit.SECONDS);
             assertBroken(node, "is broken");
             assertThrows(ExecutionException.class, () -> node.tag("k", "v").get(20, TimeUnit.SECONDS));
         }

@@ -42,7 +42,7 @@ class ChainedLockFutureTest {
         CompletableFuture<Claim> request = leases.claim("job");
         CompletableFuture<Long> chained = request.thenApply(Claim::token);
         if (granted) {
-            var unused = executor.submit(() -> executorIsFree.await(60, SECONDS));
+            var _ = executor.submit(() -> executorIsFree.await(60, SECONDS));
             holder.close();
             request.get(60, SECONDS);
         }

@@ -66,7 +66,7 @@ class CloseTest {
             }
         });
 
-        var unused = node.join(Nodes.address(peer));
+        var _ = node.join(Nodes.address(peer));
 
         next.get(20, TimeUnit.SECONDS).close();
         next.join().closed().get(20, TimeUnit.SECONDS);
@@ -79,13 +79,13 @@ class CloseTest {
         CompletableFuture<Boolean> free = new CompletableFuture<>();
         // The thread that writes the state store completes this; the node's loop calls the listener.
         node.listen(event -> {
-            var unused = node.state().counter("x").add(1).whenComplete((value, failure) -> {
+            var _ = node.state().counter("x").add(1).whenComplete((value, failure) -> {
                 node.close();
                 free.complete(node.closed().isDone());
             });
         });
 
-        var unused = node.join(Nodes.address(peer));
+        var _ = node.join(Nodes.address(peer));
 
         assertEquals(false, free.get(5, TimeUnit.SECONDS), "it did not wait for itself");
         node.closed().get(20, TimeUnit.SECONDS);

@@ -105,7 +105,7 @@ class FloodTest {
             AtomicInteger open = new AtomicInteger(calls.size() * CALLS);
             calls.forEach((name, call) -> {
                 for (int i = 0; i < CALLS; i++) {
-                    var unused = call.apply(i).whenComplete((value, failure) -> {
+                    var _ = call.apply(i).whenComplete((value, failure) -> {
                         if (failure != null) {
                             failed.merge(name, 1, Integer::sum);
                         }
@@ -133,7 +133,7 @@ class FloodTest {
             Set<String> failed = ConcurrentHashMap.newKeySet();
             AtomicInteger open = new AtomicInteger(CALLS);
             for (int i = 0; i < CALLS; i++) {
-                var unused = write(state, kind[0], "k" + i % 100).whenComplete((value, failure) -> {
+                var _ = write(state, kind[0], "k" + i % 100).whenComplete((value, failure) -> {
                     if (failure != null) {
                         failed.add(Promises.cause(failure).getClass().getSimpleName());
                     }
@@ -169,17 +169,17 @@ class FloodTest {
             Cluster other = Hearsay.builder().name("b").bind("127.0.0.1", 0).start();
             Nodes.join(member, other);
             Partitions partitions = partitions(member);
-            var unusedPartitions = partitions(other);
+            var _ = partitions(other);
             other.topic("news").subscribe(message -> {});
             for (int i = 0; i < 100; i++) {
-                var unused = partitions.request("k" + i, TYPE, new byte[1]).join();
+                var _ = partitions.request("k" + i, TYPE, new byte[1]).join();
             }
             for (int i = 0; i < EARLIER_CALLS; i++) {
-                var unused = call(member, partitions, kind[0], i);
+                var _ = call(member, partitions, kind[0], i);
             }
             var shutdown = member.shutdown();
             for (int i = 0; !shutdown.isDone(); i++) {
-                var unused = call(member, partitions, kind[0], i);
+                var _ = call(member, partitions, kind[0], i);
             }
             System.out.println("lost data: " + shutdown.join().lostData());
             Runtime.getRuntime().halt(0);
@@ -264,7 +264,7 @@ class FloodTest {
                 paused.complete(null);
                 new CompletableFuture<Void>().join();
             });
-            var unused = member.event("pause", new byte[0], false);
+            var _ = member.event("pause", new byte[0], false);
             paused.join();
         }
 
@@ -273,7 +273,7 @@ class FloodTest {
             for (int i = 0; i < small + LARGE_CALLS; i++) {
                 boolean large = i >= small;
                 open.incrementAndGet();
-                var unused = make(call, "k" + i % 100, new byte[large ? 60_000 : 400])
+                var _ = make(call, "k" + i % 100, new byte[large ? 60_000 : 400])
                         .whenComplete((value, failure) -> onEnd(call, failure));
             }
         }
@@ -282,7 +282,7 @@ class FloodTest {
             return switch (call) {
                 case REQUEST -> member.request("b", TYPE, payload);
                 case CANCELLED_REQUEST -> {
-                    var unused = member.request("a", TYPE, payload).cancel(false);
+                    var _ = member.request("a", TYPE, payload).cancel(false);
                     yield CompletableFuture.completedFuture(null);
                 }
                 case MESSAGE -> member.send("b", TYPE, payload);

@@ -168,8 +168,7 @@ class HandoffTest {
                 return database.get();
             });
             for (int i = 0; i < 2 * CallbackThreads.MAX_THREADS; i++) {
-                var unused =
-                        heir.request("owner", RequestType.of("query").withTimeout(Duration.ofMinutes(1)), new byte[0]);
+                var _ = heir.request("owner", RequestType.of("query").withTimeout(Duration.ofMinutes(1)), new byte[0]);
             }
             Await.until("all threads are blocked", () -> blocked.get() == CallbackThreads.MAX_THREADS);
             owned.close();

@@ -187,7 +187,7 @@ class LeaveWithBlockingCallbacksTest {
         }
         for (int i = 0; i < 100; i++) {
             goes.state().map("orders", Codec.TEXT).put("k" + i, "paid").get();
-            var unused = goes.changeTags(Map.of("round", "r" + i), List.of());
+            var _ = goes.changeTags(Map.of("round", "r" + i), List.of());
         }
         Await.until("the listener runs", calls::hasQueuedThreads);
         goes.feature(LeaveBudget.class).budget(Duration.ofMinutes(10));

@@ -170,7 +170,7 @@ class MemberlistOverSocketsTest {
         MemberlistCluster answering = start("b", new Delegate() {
             @Override
             public void onMessage(MemberlistCluster cluster, byte[] content) {
-                var unused = cluster.send("a", bytes(cluster.self().name() + " heard"));
+                var _ = cluster.send("a", bytes(cluster.self().name() + " heard"));
             }
         });
         Nodes.join(answering, asking);

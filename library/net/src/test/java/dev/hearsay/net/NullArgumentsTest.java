@@ -110,7 +110,7 @@ class NullArgumentsTest {
                 nodes.start(Nodes.builder("bare"), builder -> builder.startMemberlist(new Delegate() {}));
         CompletableFuture<IncomingQuery> query = new CompletableFuture<>();
         Cluster.Subscription asked = cluster.onQuery("q", query::complete);
-        var unused = cluster.query(QueryRequest.named("q"));
+        var _ = cluster.query(QueryRequest.named("q"));
         samples.put(IncomingQuery.class, query.get(20, TimeUnit.SECONDS));
         asked.close();
         State state = cluster.state();

@@ -59,7 +59,7 @@ class RefusedSeedsTest {
     void aProxyWithoutABackendIsAbsent(String own) throws IOException {
         try (ServerSocket proxy = Nodes.silent()) {
             Cluster first = start("first", own);
-            var unused = first.join("127.0.0.1:" + proxy.getLocalPort());
+            var _ = first.join("127.0.0.1:" + proxy.getLocalPort());
             proxy.accept().close();
             Await.until("it is ready", () -> first.feature(NodeLifecycle.class).phase() == Phase.READY);
         }

@@ -118,7 +118,7 @@ class StateStoreTest {
         node.onRequest("write", request -> {
             // The write cannot complete before this handler has left the loop.
             loop.complete(Thread.currentThread());
-            var unused = map.put("k", "v").thenRun(() -> chained.complete(Thread.currentThread()));
+            var _ = map.put("k", "v").thenRun(() -> chained.complete(Thread.currentThread()));
             return new byte[0];
         });
         get(node.request("a", "write", new byte[0]));

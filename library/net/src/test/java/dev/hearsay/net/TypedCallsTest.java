@@ -111,7 +111,7 @@ class TypedCallsTest {
         try {
             Cluster node = nodes.start("one");
             node.onQuery("dump", Codec.TEXT, Codec.TEXT, question -> "x".repeat(2000));
-            var unused = node.query(QueryRequest.named("dump").withTimeout(Duration.ofSeconds(20)));
+            var _ = node.query(QueryRequest.named("dump").withTimeout(Duration.ofSeconds(20)));
             String cause = line.get(20, SECONDS).getThrowableProxy().getMessage();
             assertTrue(cause.contains("1024"), cause);
         } finally {

@@ -63,7 +63,7 @@ class WaitingCallbacksTest {
                 Named.of("query with a listener", WaitingCallbacksTest::waitForAcks),
                 Named.of("latch", node -> {
                     CountDownLatch latch = new CountDownLatch(1);
-                    var unused = node.state().counter("x").add(1).thenRun(latch::countDown);
+                    var _ = node.state().counter("x").add(1).thenRun(latch::countDown);
                     assertTrue(await(latch));
                 }));
     }
@@ -265,7 +265,7 @@ class WaitingCallbacksTest {
         }));
         self.complete(node);
 
-        var unused = node.join(Nodes.address(seed));
+        var _ = node.join(Nodes.address(seed));
 
         Throwable said = refused.get(SECONDS, TimeUnit.SECONDS);
         assertInstanceOf(IllegalStateException.class, said);

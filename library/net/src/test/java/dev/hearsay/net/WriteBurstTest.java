@@ -42,7 +42,7 @@ class WriteBurstTest {
             try (Cluster member = Hearsay.builder().bind("127.0.0.1", 0).start()) {
                 var counter = member.state().counter("hits");
                 for (int i = 1; i < 400_000; i++) {
-                    var unused = counter.add(1);
+                    var _ = counter.add(1);
                 }
                 counter.add(1).join();
                 System.out.println("counted " + counter.value());

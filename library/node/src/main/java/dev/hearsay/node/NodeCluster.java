@@ -543,11 +543,11 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
             for (Event event : events) {
                 if (event instanceof Event.NameConflict) {
                     // Links start on first use, and must know of the conflict before the second process connects.
-                    var unused = links();
+                    var _ = links();
                 } else if (event instanceof Event.NameLost
                         && features.get(NodeArrival.class).stopsWithoutName()) {
                     driver.command(() -> {
-                        var unused = shutdown();
+                        var _ = shutdown();
                     });
                 }
             }

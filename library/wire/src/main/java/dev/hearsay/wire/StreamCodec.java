@@ -133,28 +133,25 @@ public final class StreamCodec {
     static byte[] encode(StreamMessage message, long size, int eventPlaces) {
         byte[] bytes = new byte[Math.toIntExact(size)];
         RawWriter out = new RawWriter(bytes, 0);
-        if (message instanceof StreamMessage.PushPull state) {
-            pushPull(state, eventPlaces, out);
-        } else if (message instanceof StreamMessage.StreamPing ping) {
-            MessageCodec.ping(ping.ping(), out);
-        } else if (message instanceof StreamMessage.StreamAck ack) {
-            MessageCodec.ack(new Message.Ack(ack.sequence(), null), out);
-        } else if (message instanceof StreamMessage.StreamUser user) {
-            user(user, out);
-        } else if (message instanceof StreamMessage.StateExchange state) {
-            user(new StreamMessage.StreamUser(new Message.State(state.frame())), out);
-        } else if (message instanceof StreamMessage.Guard guard) {
-            guard(guard, out);
-        } else if (message instanceof StreamMessage.Digest digest) {
-            digest(digest, out);
-        } else if (message instanceof StreamMessage.Delta delta) {
-            frame(Kind.EXTENSION_DELTA, MemberlistSizes.deltaFrame(delta), 1, out);
-            out.key(Field.PARTS).bytes(delta.parts());
-            pushPull(delta.content(), eventPlaces, out);
-        } else {
-            out.octet(Kind.REFUSAL);
-            out.map(1);
-            out.key(Field.ERROR).text(((StreamMessage.Refusal) message).reason());
+        switch (message) {
+            case StreamMessage.PushPull state -> pushPull(state, eventPlaces, out);
+            case StreamMessage.StreamPing ping -> MessageCodec.ping(ping.ping(), out);
+            case StreamMessage.StreamAck ack -> MessageCodec.ack(new Message.Ack(ack.sequence(), null), out);
+            case StreamMessage.StreamUser user -> user(user, out);
+            case StreamMessage.StateExchange state ->
+                user(new StreamMessage.StreamUser(new Message.State(state.frame())), out);
+            case StreamMessage.Guard guard -> guard(guard, out);
+            case StreamMessage.Digest digest -> digest(digest, out);
+            case StreamMessage.Delta delta -> {
+                frame(Kind.EXTENSION_DELTA, MemberlistSizes.deltaFrame(delta), 1, out);
+                out.key(Field.PARTS).bytes(delta.parts());
+                pushPull(delta.content(), eventPlaces, out);
+            }
+            case StreamMessage.Refusal refusal -> {
+                out.octet(Kind.REFUSAL);
+                out.map(1);
+                out.key(Field.ERROR).text(refusal.reason());
+            }
         }
         return bytes;
     }

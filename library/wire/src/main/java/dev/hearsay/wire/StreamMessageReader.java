@@ -116,16 +116,17 @@ final class StreamMessageReader {
                 return null;
             }
             in.reset(buffer.array(), buffer.start(), buffer.objectEnd());
-            if (step == Step.SINGLE) {
-                return single();
-            } else if (step == Step.HEADER) {
-                header();
-            } else if (step == Step.USER_HEADER) {
-                fields.read(Field.USER_MESSAGE_LENGTH.bit());
-                upperLength = bounded(Field.USER_MESSAGE_LENGTH, Limits.USER_MESSAGE_BYTES);
-                step = Step.USER_MESSAGE;
-            } else {
-                claim();
+            switch (step) {
+                case SINGLE -> {
+                    return single();
+                }
+                case HEADER -> header();
+                case USER_HEADER -> {
+                    fields.read(Field.USER_MESSAGE_LENGTH.bit());
+                    upperLength = bounded(Field.USER_MESSAGE_LENGTH, Limits.USER_MESSAGE_BYTES);
+                    step = Step.USER_MESSAGE;
+                }
+                default -> claim();
             }
             buffer.takeObject();
         }
@@ -242,24 +243,22 @@ final class StreamMessageReader {
             return new StreamMessage.StreamUser(message);
         }
         in.reset(buffer.array(), start + EXTENSION_HEAD, end);
-        switch (frame.kind()) {
+        return switch (frame.kind()) {
             case Kind.EXTENSION_GUARD -> {
                 fields.read(GUARD_FIELDS);
-                return new StreamMessage.Guard(fields.someone(Field.NODE), fields.u32(Field.INCARNATION));
+                yield new StreamMessage.Guard(fields.someone(Field.NODE), fields.u32(Field.INCARNATION));
             }
             case Kind.EXTENSION_DIGEST -> {
                 fields.read(DIGEST_FIELDS);
-                return digest();
+                yield digest();
             }
             case Kind.EXTENSION_DELTA -> {
                 fields.read(Field.PARTS.bit());
                 parts = parts(1);
-                return null;
+                yield null;
             }
-            default -> {
-                return new StreamMessage.StreamUser(message);
-            }
-        }
+            default -> new StreamMessage.StreamUser(message);
+        };
     }
 
     private StreamMessage.Digest digest() throws WireException {

@@ -172,44 +172,38 @@ final class Vectors {
     }
 
     static String text(Message message) {
-        if (message instanceof Message.Compound compound) {
-            return compound.parts().stream().map(Vectors::text).collect(Collectors.joining(" ", "compound[", "]"));
-        } else if (message instanceof Message.Ping ping) {
-            return "ping"
-                    + source(ping.source(), ping.sourceAddress())
-                            .with("Node", ping.target())
-                            .sequence(ping.sequence());
-        } else if (message instanceof Message.IndirectPing request) {
-            return "indirectPing"
-                    + source(request.source(), request.sourceAddress())
-                            .with("Nack", request.nack())
-                            .with("Node", request.target())
-                            .with("Target", hex(request.targetAddress().ip()))
-                            .with("Port", request.targetAddress().port())
-                            .sequence(request.sequence());
-        } else if (message instanceof Message.Ack ack) {
-            return "ack"
-                    + new Words().with("Payload", coordinate(ack.coordinate())).sequence(ack.sequence());
-        } else if (message instanceof Message.Nack nack) {
-            return "nack" + new Words().sequence(nack.sequence());
-        } else if (message instanceof Message.Suspect suspect) {
-            return "suspect" + accusation(suspect, suspect.accuser());
-        } else if (message instanceof Message.Dead dead) {
-            return "dead" + accusation(dead, dead.accuser());
-        } else if (message instanceof Message.Alive alive) {
-            return "alive"
-                    + member(alive.incarnation(), alive.address(), alive.meta(), alive.versions())
-                            .with("Node", alive.node());
-        } else if (message instanceof Message.LeaveIntent leave) {
-            return "leave"
-                    + new Words()
-                            .with("LTime", leave.time())
-                            .with("Node", leave.node())
-                            .with("Prune", leave.prune());
-        } else if (message instanceof Message.JoinIntent join) {
-            return "join" + new Words().with("LTime", join.time()).with("Node", join.node());
-        }
-        return message instanceof Message.Upper upper ? text(upper) : "";
+        return switch (message) {
+            case Message.Compound compound -> compound.parts().stream().map(Vectors::text).collect(Collectors.joining(" ", "compound[", "]"));
+            case Message.Ping ping -> "ping"
+                        + source(ping.source(), ping.sourceAddress())
+                                .with("Node", ping.target())
+                                .sequence(ping.sequence());
+            case Message.IndirectPing request -> "indirectPing"
+                        + source(request.source(), request.sourceAddress())
+                                .with("Nack", request.nack())
+                                .with("Node", request.target())
+                                .with("Target", hex(request.targetAddress().ip()))
+                                .with("Port", request.targetAddress().port())
+                                .sequence(request.sequence());
+            case Message.Ack ack -> "ack"
+                        + new Words()
+                                .with("Payload", coordinate(ack.coordinate()))
+                                .sequence(ack.sequence());
+            case Message.Nack nack -> "nack" + new Words().sequence(nack.sequence());
+            case Message.Suspect suspect -> "suspect" + accusation(suspect, suspect.accuser());
+            case Message.Dead dead -> "dead" + accusation(dead, dead.accuser());
+            case Message.Alive alive -> "alive"
+                        + member(alive.incarnation(), alive.address(), alive.meta(), alive.versions())
+                                .with("Node", alive.node());
+            case Message.LeaveIntent leave -> "leave"
+                        + new Words()
+                                .with("LTime", leave.time())
+                                .with("Node", leave.node())
+                                .with("Prune", leave.prune());
+            case Message.JoinIntent join -> "join" + new Words().with("LTime", join.time()).with("Node", join.node());
+            case Message.Upper upper -> text(upper);
+default -> "";
+        };
     }
 
     private static String text(Message.Upper message) {

@@ -177,29 +177,31 @@ final class LabJson {
     }
 
     private static void write(Object value, StringBuilder to) {
-        if (value instanceof Map<?, ?> map) {
-            String between = "{";
-            for (Map.Entry<?, ?> each : map.entrySet()) {
-                to.append(between);
-                write(each.getKey(), to);
-                to.append(':');
-                write(each.getValue(), to);
-                between = ",";
+        switch (value) {
+            case Map<?, ?> map -> {
+                String between = "{";
+                for (Map.Entry<?, ?> each : map.entrySet()) {
+                    to.append(between);
+                    write(each.getKey(), to);
+                    to.append(':');
+                    write(each.getValue(), to);
+                    between = ",";
+                }
+                to.append(map.isEmpty() ? "{}" : "}");
             }
-            to.append(map.isEmpty() ? "{}" : "}");
-        } else if (value instanceof Iterable<?> list) {
-            String between = "";
-            to.append('[');
-            for (Object each : list) {
-                to.append(between);
-                write(each, to);
-                between = ",";
+            case Iterable<?> list -> {
+                String between = "";
+                to.append('[');
+                for (Object each : list) {
+                    to.append(between);
+                    write(each, to);
+                    between = ",";
+                }
+                to.append(']');
             }
-            to.append(']');
-        } else if (value instanceof String text) {
-            string(text, to);
-        } else {
-            to.append(value instanceof Double number ? Numbers.text(number) : value);
+            case String text -> string(text, to);
+            case Double number -> to.append(Numbers.text(number));
+case null, default -> to.append(value);
         }
     }
 

@@ -19,43 +19,42 @@ public final class FrameHash {
 
     /** Returns the frame's hash. */
     public static long of(StateFrame frame) {
-        if (frame instanceof StateFrame.News news) {
-            FrameHash all = new FrameHash(1);
-            for (StateFrame.Pushed pushed : news.entries()) {
-                all.entry(pushed.entry()).number(pushed.hops());
-            }
-            return all.hashes(news.announced()).hashes(news.large()).hash;
-        } else if (frame instanceof StateFrame.Want want) {
-            return new FrameHash(2).hashes(want.hashes()).hash;
-        } else if (frame instanceof StateFrame.Summary summary) {
-            return new FrameHash(summary.answer() ? 3 : 4)
-                    .number(summary.number())
-                    .number(summary.sum())
-                    .number(summary.count())
-                    .settled(summary.settled())
-                    .number(summary.steadySeconds())
-                    .hash;
-        } else if (frame instanceof StateFrame.MoreCells more) {
-            return new FrameHash(5).number(more.number()).number(more.count()).hash;
-        } else if (frame instanceof StateFrame.Cells cells) {
-            FrameHash all = new FrameHash(6).number(cells.number()).number(cells.count());
-            for (StateFrame.Cell cell : cells.cells()) {
-                all.number(cell.sum()).number(cell.check()).number(cell.count());
-            }
-            return all.settled(cells.settled()).hash;
-        } else if (frame instanceof StateFrame.FetchAll fetch) {
-            EntryId after = fetch.after();
-            return after == null ? new FrameHash(7).hash : new FrameHash(8).id(after).hash;
-        } else if (frame instanceof StateFrame.Chunk chunk) {
-            return new FrameHash(chunk.more() ? 9 : 10)
-                    .entries(chunk.entries())
-                    .number(chunk.total())
-                    .settled(chunk.settled())
-                    .hash;
-        } else if (frame instanceof StateFrame.Relayed relayed) {
-            return new FrameHash(12).entries(relayed.entries()).hashes(relayed.route()).hash;
-        }
-        return new FrameHash(11).entries(((StateFrame.Offer) frame).entries()).hash;
+        return switch (frame) {
+            case StateFrame.News news -> {
+                FrameHash all = new FrameHash(1);
+                for (StateFrame.Pushed pushed : news.entries()) {
+                    all.entry(pushed.entry()).number(pushed.hops());
+                }
+                yield all.hashes(news.announced()).hashes(news.large()).hash;
+}
+            case StateFrame.Want want -> new FrameHash(2).hashes(want.hashes()).hash;
+            case StateFrame.Summary summary -> new FrameHash(summary.answer() ? 3 : 4)
+                        .number(summary.number())
+                        .number(summary.sum())
+                        .number(summary.count())
+                        .settled(summary.settled())
+                        .number(summary.steadySeconds())
+                        .hash;
+            case StateFrame.MoreCells more -> new FrameHash(5).number(more.number()).number(more.count()).hash;
+            case StateFrame.Cells cells -> {
+                FrameHash all = new FrameHash(6).number(cells.number()).number(cells.count());
+                for (StateFrame.Cell cell : cells.cells()) {
+                    all.number(cell.sum()).number(cell.check()).number(cell.count());
+                }
+                yield all.settled(cells.settled()).hash;
+}
+            case StateFrame.FetchAll fetch -> {
+                EntryId after = fetch.after();
+                yield after == null ? new FrameHash(7).hash : new FrameHash(8).id(after).hash;
+}
+            case StateFrame.Chunk chunk -> new FrameHash(chunk.more() ? 9 : 10)
+                        .entries(chunk.entries())
+                        .number(chunk.total())
+                        .settled(chunk.settled())
+                        .hash;
+            case StateFrame.Relayed relayed -> new FrameHash(12).entries(relayed.entries()).hashes(relayed.route()).hash;
+            case StateFrame.Offer offer -> new FrameHash(11).entries(offer.entries()).hash;
+        };
     }
 
     private FrameHash number(long number) {

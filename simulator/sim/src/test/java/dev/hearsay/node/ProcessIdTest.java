@@ -58,7 +58,7 @@ class ProcessIdTest {
         SimulatedClusters clusters = builder.together().start();
         clusters.await(clusters.cluster(1).services().register(Service.of("web", 80)), ofSeconds(5));
         ClusterMember first = seen(clusters);
-        var unused = clusters.crash(1).restart(1).join("n0");
+        var _ = clusters.crash(1).restart(1).join("n0");
         clusters.await(() -> !clusters.cluster(0).member("n1").orElseThrow().isSameProcess(first), ofSeconds(5));
         assertEquals(List.of(), clusters.cluster(0).services().instances("web"));
     }

@@ -104,7 +104,7 @@ final class Story {
     }
 
     private void await(String node, CompletableFuture<? extends Grant> request) {
-        var unused = request.thenCompose(grant -> {
+        var _ = request.thenCompose(grant -> {
                     grants.put(node, grant);
                     effects.add(node + ": holds it with " + leaseFrames.token(grant.token()));
                     return grant.ended();
@@ -146,7 +146,7 @@ final class Story {
     }
 
     private void report(String node, String what, CompletableFuture<?> future) {
-        var unused = future.whenComplete((value, failure) ->
+        var _ = future.whenComplete((value, failure) ->
                 effects.add(node + ": " + what + (failure == null ? " is done" : " fails: " + failure.getMessage())));
     }
 

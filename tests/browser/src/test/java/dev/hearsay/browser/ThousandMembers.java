@@ -51,7 +51,7 @@ final class ThousandMembers implements AutoCloseable {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 (Cluster) guarded(Cluster.class, simulation.cluster(0)),
                 host());
-        var unused = clock.scheduleAtFixedRate(
+        var _ = clock.scheduleAtFixedRate(
                 () -> change(all -> all.run(STEP)), STEP.toMillis(), STEP.toMillis(), TimeUnit.MILLISECONDS);
     }
 
@@ -100,7 +100,7 @@ final class ThousandMembers implements AutoCloseable {
     private <T> CompletableFuture<T> plain(CompletableFuture<T> virtual) {
         CompletableFuture<T> plain = new CompletableFuture<>();
         synchronized (lock) {
-            var unused = virtual.whenComplete((value, failure) -> {
+            var _ = virtual.whenComplete((value, failure) -> {
                 if (failure == null) {
                     plain.complete(value);
                 } else {

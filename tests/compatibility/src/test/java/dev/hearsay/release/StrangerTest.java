@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -33,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("landing")
 class StrangerTest {
-    private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    private static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
     private static final String ADDRESS = "127.78." + ProcessHandle.current().pid() % 250 + ".1";
     private static final Pattern VERSIONS = Pattern.compile("<([\\w-]+\\.version)>[^<]+</\\1>");
 
@@ -91,40 +91,40 @@ class StrangerTest {
 
     @Test
     void one_jar_with_everything_starts_a_member() throws Exception {
-            prints(JAVA, "-jar", "orders/target/orders-1.jar");
+        prints(JAVA, "-jar", "orders/target/orders-1.jar");
     }
 
     @Test
     void the_module_path_starts_a_member() throws Exception {
-            prints(
-                    JAVA,
-                    "--module-path",
-                    "orders/target/lib",
-                    "--add-modules",
-                    "dev.hearsay",
-                    "-cp",
-                    "orders/target/classes",
-                    snippet.mainClass());
+        prints(
+                JAVA,
+                "--module-path",
+                "orders/target/lib",
+                "--add-modules",
+                "dev.hearsay",
+                "-cp",
+                "orders/target/classes",
+                snippet.mainClass());
     }
 
     /** With the option that docs/reference/dependencies.md names for the Netty of Spring Boot 3. */
     @Test
     void a_service_with_spring_boot_starts_a_member() throws Exception {
-            List<String> printed = new Stranger(folder)
-                    .runUntil(
-                            lines -> lines.stream().anyMatch(line -> line.contains("Registered service 'gateway'")),
-                            List.of(
-                                    JAVA,
-                                    "-XX:TieredStopAtLevel=1",
-                                    "-Dio.netty.noUnsafe=true",
-                                    "-jar",
-                                    "boot/boot-3/target/orders.jar",
-                                    "--server.address=" + ADDRESS,
-                                    "--server.port=0",
-                                    "--hearsay.seeds=",
-                                    "--hearsay.drain=0s",
-                                    "--hearsay.bind=" + ADDRESS));
-            assertEquals(List.of(), warnings(printed));
+        List<String> printed = new Stranger(folder)
+                .runUntil(
+                        lines -> lines.stream().anyMatch(line -> line.contains("Registered service 'gateway'")),
+                        List.of(
+                                JAVA,
+                                "-XX:TieredStopAtLevel=1",
+                                "-Dio.netty.noUnsafe=true",
+                                "-jar",
+                                "boot/boot-3/target/orders.jar",
+                                "--server.address=" + ADDRESS,
+                                "--server.port=0",
+                                "--hearsay.seeds=",
+                                "--hearsay.drain=0s",
+                                "--hearsay.bind=" + ADDRESS));
+        assertEquals(List.of(), warnings(printed));
     }
 
     @Test

@@ -118,14 +118,13 @@ final class StateChecker {
     }
 
     private static List<Entry> entries(StateFrame frame) {
-        if (frame instanceof StateFrame.News news) {
-            return news.entries().stream().map(StateFrame.Pushed::entry).toList();
-        } else if (frame instanceof StateFrame.Chunk chunk) {
-            return chunk.entries();
-        } else if (frame instanceof StateFrame.Relayed batch) {
-            return batch.entries();
-        }
-        return frame instanceof StateFrame.Offer offer ? offer.entries() : List.of();
+        return switch (frame) {
+            case StateFrame.News news -> news.entries().stream().map(StateFrame.Pushed::entry).toList();
+            case StateFrame.Chunk chunk -> chunk.entries();
+            case StateFrame.Relayed batch -> batch.entries();
+            case StateFrame.Offer offer -> offer.entries();
+default -> List.of();
+        };
     }
 
     /** How many packets a message about state may lead to: one for each entry or hash in it, and the next step of an exchange. */

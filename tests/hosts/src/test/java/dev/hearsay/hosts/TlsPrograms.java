@@ -73,7 +73,7 @@ final class TlsPrograms {
                     return new byte[1];
                 })
                 .build();
-        var unused = Executors.newSingleThreadScheduledExecutor()
+        var _ = Executors.newSingleThreadScheduledExecutor()
                 .scheduleWithFixedDelay(
                         () -> System.out.println("alive "
                                 + node.members().stream()
@@ -204,7 +204,7 @@ final class TlsPrograms {
             load.ended().complete(null);
             return;
         }
-        var unused = caller.request("n" + to, "echo", new byte[100]).whenComplete((answer, failure) -> {
+        var _ = caller.request("n" + to, "echo", new byte[100]).whenComplete((answer, failure) -> {
             if (failure != null) {
                 load.ended().completeExceptionally(failure);
             } else {

@@ -95,7 +95,11 @@ class UnreachedTest {
             Host b = network.host("b").plug("eth0", "lan", "10.1.0.2/24");
             // It never gets ready.
             b.start(AgentProcess.hearsay(
-                            "agent", "-stop-with-parent", "-encrypt=" + Network.KEY, "-bind=127.0.0.1", "-retry-join=10.1.0.1"))
+                            "agent",
+                            "-stop-with-parent",
+                            "-encrypt=" + Network.KEY,
+                            "-bind=127.0.0.1",
+                            "-retry-join=10.1.0.1"))
                     .awaitLog("[bound_to_loopback]");
         }
     }

@@ -28,7 +28,7 @@ final class LoopbackAddresses {
             }
             Matcher address = ADDRESS.matcher(source);
             while (address.find()) {
-                String owner = owners.computeIfAbsent(address.group(), unused -> file.path());
+                String owner = owners.computeIfAbsent(address.group(), _ -> file.path());
                 if (!owner.equals(file.path())) {
                     problems.add(file.path() + " shares " + address.group() + " with " + owner
                             + ", so one fails when both run at once. Choose an unused address.");

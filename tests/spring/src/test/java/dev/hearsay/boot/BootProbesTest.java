@@ -69,7 +69,7 @@ class BootProbesTest {
                 "management.endpoint.health.group.readiness.include=diskSpace",
                 "management.endpoint.health.group.readiness.additional-path=server:/readyz",
                 "hearsay.registration.readiness-interval=10m")) {
-            var unused = node(context)
+            var _ = node(context)
                     .entities("lot", key -> key)
                     .onRequest(Fixtures.text("read"), (lot, nothing) -> lot)
                     .build();
@@ -94,7 +94,7 @@ class BootProbesTest {
                 "management.endpoint.health.group.readiness.include=diskSpace",
                 "management.endpoint.health.status.http-mapping." + status + "=" + code,
                 "hearsay.registration.readiness-interval=10m")) {
-            var unused = node(context)
+            var _ = node(context)
                     .entities("lot", key -> key)
                     .onRequest(Fixtures.text("read"), (lot, nothing) -> lot)
                     .build();

@@ -231,8 +231,7 @@ class DeclarationsTest {
     void listeners_run_on_virtual_threads_where_boot_would_use_them() {
         runner().withBean(Threads.class)
                 .withPropertyValues("spring.threads.virtual.enabled=true")
-                .run(context -> assertThat(ask(context))
-                        .startsWith("VirtualThread"));
+                .run(context -> assertThat(ask(context)).startsWith("VirtualThread"));
     }
 
     @ParameterizedTest

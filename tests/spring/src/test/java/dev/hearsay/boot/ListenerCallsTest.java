@@ -309,9 +309,9 @@ class ListenerCallsTest {
     void a_reactive_listener_keeps_the_order_and_an_unreadable_message_is_a_gap() {
         Topic<Price> prices =
                 node(caller).topic("prices", caller.getBean(HearsayCodecs.class).of(Price.class));
-        var unusedSlow = prices.publish(new Price("slow", 200));
-        var unused = node(caller).topic("prices", Codec.TEXT).publish("no JSON");
-        var unusedQuick = prices.publish(new Price("quick", 0));
+        var _ = prices.publish(new Price("slow", 200));
+        var _ = node(caller).topic("prices", Codec.TEXT).publish("no JSON");
+        var _ = prices.publish(new Price("quick", 0));
         eventually(() -> assertThat(handler.getBean(Results.class).heard).containsExactly("slow", "gap 2", "quick"));
     }
 
@@ -329,7 +329,7 @@ class ListenerCallsTest {
                                     .request(remoteKey(partitions).orElseThrow(), text("trace"), "")
                                     .join())
                             .isEqualTo(trace);
-                    var unused = node(caller).topic("trace", Codec.TEXT).publish("");
+                    var _ = node(caller).topic("trace", Codec.TEXT).publish("");
                     assertThat(handler.getBean(Results.class).topicTrace)
                             .succeedsWithin(PATIENCE)
                             .isNotNull()

@@ -95,15 +95,15 @@ public final class McpServer {
             return call(request, cancelled);
         }
         if (method.equals("tools/list")) {
-            var unused = tools.introduce(request.client());
+            var _ = tools.introduce(request.client());
             return completedFuture(cacheable(request, object("tools", tools.definitions())));
         }
         if (method.equals("server/discover")) {
-            var unused = tools.introduce(request.client());
+            var _ = tools.introduce(request.client());
             return completedFuture(cacheable(request, greeting("supportedVersions", List.of(STATELESS))));
         }
         if (method.equals("initialize") && !request.isStateless()) {
-            var unused = tools.introduce(request.client());
+            var _ = tools.introduce(request.client());
             String wanted = String.valueOf(request.params().get("protocolVersion"));
             Map<String, Object> result =
                     greeting("protocolVersion", WITH_HANDSHAKE.contains(wanted) ? wanted : WITH_HANDSHAKE.get(0));

@@ -61,7 +61,7 @@ public final class StdioTransport {
         }
         take(line.toByteArray());
         List.copyOf(open.values()).stream().filter(Open::waits).forEach(wait -> wait.cancelled.complete(true));
-        var unused = room.tryAcquire(MAX_OPEN, DRAIN_SECONDS, TimeUnit.SECONDS);
+        var _ = room.tryAcquire(MAX_OPEN, DRAIN_SECONDS, TimeUnit.SECONDS);
         writer.shutdown();
     }
 
@@ -96,7 +96,7 @@ public final class StdioTransport {
         if (permits == 0) {
             return;
         }
-        var unused = CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0]))
+        var _ = CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0]))
                 .thenRunAsync(
                         () -> write(
                                 envelope.reply(answers.stream()

@@ -147,7 +147,7 @@ public final class Tools {
             case WAIT -> {
                 int seconds = Math.min(MAX_WAIT_SECONDS, given.number("seconds", MAX_WAIT_SECONDS));
                 CompletableFuture<Board.News> news = open.await(Duration.ofSeconds(seconds), given.word("cursor"));
-                var unused = cancelled.thenRun(() -> news.cancel(false));
+                var _ = cancelled.thenRun(() -> news.cancel(false));
                 yield news.thenApply(Reports::news);
             }
             case NOTE_READ ->

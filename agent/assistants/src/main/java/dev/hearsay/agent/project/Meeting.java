@@ -200,7 +200,7 @@ final class Meeting {
      * is left to do that itself, because a member that is alone gets no claim while its join hangs.
      */
     void rejoin() throws IOException {
-        var unused = meetAll(sibling -> !isLive(sibling));
+        var _ = meetAll(sibling -> !isLive(sibling));
     }
 
     /** Fetches the state of the chosen processes, except silent ones. */

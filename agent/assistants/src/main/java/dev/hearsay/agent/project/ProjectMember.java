@@ -179,7 +179,7 @@ public final class ProjectMember implements AutoCloseable {
             meeting.rejoin();
         });
         every(1, () -> {
-            var unused = missedWrites.fetchIfBehind();
+            var _ = missedWrites.fetchIfBehind();
             markSilent();
             port.inherit();
         });
@@ -196,7 +196,7 @@ public final class ProjectMember implements AutoCloseable {
     }
 
     private void every(int seconds, Chore chore) {
-        var unused = timer.scheduleWithFixedDelay(() -> attempt(chore), seconds, seconds, TimeUnit.SECONDS);
+        var _ = timer.scheduleWithFixedDelay(() -> attempt(chore), seconds, seconds, TimeUnit.SECONDS);
     }
 
     private void attempt(Chore chore) {
@@ -372,7 +372,7 @@ public final class ProjectMember implements AutoCloseable {
         List<Sibling> apart = marked;
         board.close();
         // A suspended process never answers a request, and must not delay the exit for that request's timeout.
-        var unused = cluster.gracefulLeave().drain(LEAVE);
+        var _ = cluster.gracefulLeave().drain(LEAVE);
         cluster.close();
         timer.shutdown();
         try {

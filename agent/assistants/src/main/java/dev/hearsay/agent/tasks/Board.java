@@ -402,7 +402,7 @@ public final class Board implements AutoCloseable {
             Inbox.Wait wait = inbox.enter(news, cursor);
             var timer =
                     loop.schedule(() -> inbox.deliver(work::allTasks, wait), atMost.toNanos(), TimeUnit.NANOSECONDS);
-            var unused = news.whenComplete((result, failure) -> timer.cancel(false));
+            var _ = news.whenComplete((result, failure) -> timer.cancel(false));
             changed();
         });
         return news;

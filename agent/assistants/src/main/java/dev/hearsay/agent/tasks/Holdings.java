@@ -66,7 +66,7 @@ final class Holdings {
 
     private void keep(String key, Claim claim) {
         own.put(key, claim);
-        var unused = claim.ended()
+        var _ = claim.ended()
                 .thenRunAsync(
                         () -> {
                             if (own.remove(key, claim)) {

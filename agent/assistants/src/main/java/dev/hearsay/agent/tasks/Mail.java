@@ -143,8 +143,7 @@ final class Mail {
     void markRead(String key) {
         Item message = messages.get(key);
         if (message != null && read.add(key)) {
-            var unused =
-                    message.to().isEmpty() ? receipts.put(receipt(key), author.item(""), LIFE) : messages.remove(key);
+            var _ = message.to().isEmpty() ? receipts.put(receipt(key), author.item(""), LIFE) : messages.remove(key);
         }
     }
 

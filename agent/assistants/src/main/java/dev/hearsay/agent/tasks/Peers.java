@@ -133,7 +133,7 @@ final class Peers {
 
     private CompletableFuture<Boolean> pause() {
         CompletableFuture<Boolean> over = new CompletableFuture<>();
-        var unused = loop.schedule(() -> over.complete(true), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = loop.schedule(() -> over.complete(true), RETRY_MILLIS, TimeUnit.MILLISECONDS);
         return over;
     }
 }

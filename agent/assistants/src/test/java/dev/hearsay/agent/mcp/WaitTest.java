@@ -33,7 +33,7 @@ class WaitTest {
     }
 
     private void abandonWait() {
-        var unused = bob.start("wait", "cursor", cursor);
+        var _ = bob.start("wait", "cursor", cursor);
         sim.run(MOMENT);
     }
 

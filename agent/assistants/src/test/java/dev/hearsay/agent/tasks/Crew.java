@@ -166,7 +166,7 @@ final class Crew {
         void meet() {
             List<Worker> running = workers.stream().filter(one -> one.ready).toList();
             String other = sim.name(running.get(random.nextInt(running.size())).node);
-            var unused = cluster.join(other)
+            var _ = cluster.join(other)
                     .thenApply(JoinResult::orThrow)
                     .thenCompose(joined -> cluster.state().caughtUp(other))
                     .whenComplete((met, failure) -> later(100, failure == null ? this::begin : this::meet));
@@ -179,7 +179,7 @@ final class Crew {
 
         void later(int atMost, Runnable action) {
             // Unlike a scheduled task, one that is executed fails the test with what it throws.
-            var unused = sim.scheduler(node)
+            var _ = sim.scheduler(node)
                     .schedule(
                             () -> sim.scheduler(node).execute(action),
                             millis(atMost).toMillis(),
@@ -336,15 +336,14 @@ final class Crew {
         }
 
         <T> void then(CompletableFuture<T> future, Consumer<T> granted, Runnable refused) {
-            var unused =
-                    future.whenComplete((result, failure) -> sim.scheduler(node).execute(() -> {
-                        if (failure == null) {
-                            granted.accept(result);
-                        } else {
-                            require(splits || failure.getCause() instanceof Refusal, "a call failed: " + failure);
-                            refused.run();
-                        }
-                    }));
+            var _ = future.whenComplete((result, failure) -> sim.scheduler(node).execute(() -> {
+                if (failure == null) {
+                    granted.accept(result);
+                } else {
+                    require(splits || failure.getCause() instanceof Refusal, "a call failed: " + failure);
+                    refused.run();
+                }
+            }));
         }
 
         void require(boolean holds, String otherwise) {

@@ -73,25 +73,19 @@ public final class Cli {
     private int dispatch(String... args) {
         String name = args.length == 0 ? "" : args[0];
         String[] rest = args.length == 0 ? args : Arrays.copyOfRange(args, 1, args.length);
-        switch (name) {
-            case "-h", "-help", "--help", "help" -> {
-                return help(rest);
-            }
-            case "-v", "-version", "--version" -> {
-                return execute(new VersionCommand(out, err), new String[0]);
-            }
+        return switch (name) {
+            case "-h", "-help", "--help", "help" -> help(rest);
+            case "-v", "-version", "--version" -> execute(new VersionCommand(out, err), new String[0]);
             case "" -> {
                 err.print(CommandList.usage());
-                return UNKNOWN_COMMAND;
+                yield UNKNOWN_COMMAND;
             }
-            case "sim" -> {
-                return simulate(rest);
-            }
+            case "sim" -> simulate(rest);
             default -> {
                 Callable<Integer> command = command(name);
-                return command == null ? unknown(name) : execute(command, rest);
+                yield command == null ? unknown(name) : execute(command, rest);
             }
-        }
+        };
     }
 
     /** Returns all commands, sorted by name. */

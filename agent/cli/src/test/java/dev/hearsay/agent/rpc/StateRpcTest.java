@@ -283,7 +283,7 @@ class StateRpcTest {
             Await.until("a write to be refused", BOUND, () -> {
                 // Another writer fills the backlog. The client's write changes nothing, and so is never held.
                 for (int i = 0; i < 200; i++) {
-                    var unused = slow.cluster()
+                    var _ = slow.cluster()
                             .state()
                             .confirmedBy(0)
                             .map("other", Codec.BYTES)

@@ -68,7 +68,7 @@ public final class Discovery implements AutoCloseable {
     public static Discovery start(DiscoveryService lookup, Joiner joiner, String self) {
         Discovery discovery = new Discovery(lookup, joiner, self);
         discovery.timer.execute(discovery::announce);
-        var unused = discovery.timer.scheduleWithFixedDelay(discovery::look, 0, POLL.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = discovery.timer.scheduleWithFixedDelay(discovery::look, 0, POLL.toMillis(), TimeUnit.MILLISECONDS);
         return discovery;
     }
 

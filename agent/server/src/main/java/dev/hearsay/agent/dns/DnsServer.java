@@ -68,7 +68,7 @@ public final class DnsServer implements AutoCloseable {
                 stop(loop, closed);
                 throw new IOException(bound.cause().getMessage(), bound.cause());
             }
-            var unused = listener.close();
+            var _ = listener.close();
         }
     }
 

@@ -30,7 +30,7 @@ final class UdpQueries extends SimpleChannelInboundHandler<DatagramPacket> {
         }
         ByteBuf response = responder.respond(packet.content(), Query::udpBytes);
         if (response != null) {
-            var unused = context.writeAndFlush(new DatagramPacket(response, packet.sender()))
+            var _ = context.writeAndFlush(new DatagramPacket(response, packet.sender()))
                     .addListener(sent -> {
                         if (!sent.isSuccess()) {
                             figures.dropped.incrementAndGet();

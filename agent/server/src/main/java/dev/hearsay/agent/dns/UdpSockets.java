@@ -83,7 +83,7 @@ final class UdpSockets {
         Set<InetAddress> present = localAddresses();
         sockets.forEach((address, socket) -> {
             if (!present.contains(address)) {
-                var unused = socket.close();
+                var _ = socket.close();
             }
         });
         sockets.values().removeIf(socket -> !socket.isOpen());

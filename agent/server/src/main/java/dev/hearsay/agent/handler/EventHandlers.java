@@ -172,7 +172,7 @@ public final class EventHandlers implements AutoCloseable {
         long wait = coalescer.waitNanos(System.nanoTime());
         if (!timed && wait < Long.MAX_VALUE && !timer.isShutdown()) {
             timed = true;
-            var unused = timer.schedule(this::onTime, wait, TimeUnit.NANOSECONDS);
+            var _ = timer.schedule(this::onTime, wait, TimeUnit.NANOSECONDS);
         }
     }
 

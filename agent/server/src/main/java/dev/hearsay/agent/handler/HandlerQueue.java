@@ -174,7 +174,7 @@ final class HandlerQueue {
     }
 
     private static void respond(HandlerEvent.Query asked, byte[] output) {
-        var unused = asked.query().respond(output).whenComplete((ok, error) -> {
+        var _ = asked.query().respond(output).whenComplete((ok, error) -> {
             if (error != null) {
                 LOG.warn("Failed to respond to query '{}': {}", asked, error.getMessage());
             }

@@ -59,7 +59,7 @@ public final class StatsSender implements AutoCloseable {
         }
         StatsSender sender = new StatsSender(figures, statsd, statsite);
         cluster.listen(sender.lines::count);
-        var unused = sender.timer.scheduleAtFixedRate(sender::send, SECONDS, SECONDS, TimeUnit.SECONDS);
+        var _ = sender.timer.scheduleAtFixedRate(sender::send, SECONDS, SECONDS, TimeUnit.SECONDS);
         return sender;
     }
 

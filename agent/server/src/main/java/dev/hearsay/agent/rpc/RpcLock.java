@@ -176,7 +176,7 @@ final class RpcLock implements AutoCloseable {
     private void giveBackAfter(long nanos) {
         request.cancel(false);
         long delay = Math.max(nanos, spreadUntil - System.nanoTime());
-        var unused = outcome.thenAcceptAsync(
+        var _ = outcome.thenAcceptAsync(
                 grant -> grant.ifPresent(Grant::release),
                 delay <= 0
                         ? Runnable::run

@@ -73,7 +73,7 @@ final class RpcQuery implements QueryListener {
         LATER.execute(() -> queue.offer(SENT));
         // A reachability check has acks only: nothing waits in another queue.
         boolean linger = !request.name().equals(Replies.PING);
-        var unused = answers.whenComplete((result, failure) -> {
+        var _ = answers.whenComplete((result, failure) -> {
                     if (failure != null) {
                         end(new SendQueue.Item(RpcActions.reason(failure), null), ended);
                     } else if (linger) {

@@ -86,7 +86,7 @@ final class RpcSubscriptions implements AutoCloseable {
         refuseOneMore(seq);
         Services services = context.cluster().services();
         // The stream begins with all instances. If the agent cannot tell them, the refusal must take the reply's place.
-        var unused = services.names();
+        var _ = services.names();
         ServiceStream stream = new ServiceStream(services, body.text("Name"), sender(seq));
         sender.send(seq, "", null);
         Thread thread = DaemonThreads.named("rpc-services-watch").newThread(stream);

@@ -270,7 +270,7 @@ public final class AgentServices implements Services, AutoCloseable {
 
     private synchronized void sweepAfter(long millis) {
         if (!thread.isShutdown() && sweepDue.compareAndSet(false, true)) {
-            var unused = thread.schedule(this::sweep, millis, TimeUnit.MILLISECONDS);
+            var _ = thread.schedule(this::sweep, millis, TimeUnit.MILLISECONDS);
         }
     }
 

@@ -55,27 +55,29 @@ public final class DefinitionJson {
     }
 
     private static void putTarget(ObjectNode json, CheckTarget target) {
-        if (target instanceof CheckTarget.Http http) {
-            json.put("http", http.uri().toString())
-                    .put("method", http.method())
-                    .put("body", http.body())
-                    .put("disable_redirects", !http.followsRedirects())
-                    .put("tls_skip_verify", http.tlsSkipVerify());
-            putServerName(json, http.tlsServerName());
-            ObjectNode headers = json.putObject("header");
-            http.requestHeaders().forEach((name, values) -> values.forEach(headers.putArray(name)::add));
-        } else if (target instanceof CheckTarget.Tcp tcp) {
-            json.put("tcp", new HostPort(tcp.host(), tcp.port()).toString());
-        } else if (target instanceof CheckTarget.Grpc grpc) {
-            json.put(
-                            "grpc",
-                            new HostPort(grpc.address(), grpc.port())
-                                    + (grpc.service().isEmpty() ? "" : "/" + grpc.service()))
-                    .put("grpc_use_tls", grpc.tls())
-                    .put("tls_skip_verify", grpc.tlsSkipVerify());
-            putServerName(json, grpc.tlsServerName());
-        } else {
-            ((CheckTarget.Script) target).args().forEach(json.putArray("args")::add);
+        switch (target) {
+            case CheckTarget.Ttl _ -> {}
+            case CheckTarget.Http http -> {
+                json.put("http", http.uri().toString())
+                        .put("method", http.method())
+                        .put("body", http.body())
+                        .put("disable_redirects", !http.followsRedirects())
+                        .put("tls_skip_verify", http.tlsSkipVerify());
+                putServerName(json, http.tlsServerName());
+                ObjectNode headers = json.putObject("header");
+                http.requestHeaders().forEach((name, values) -> values.forEach(headers.putArray(name)::add));
+            }
+            case CheckTarget.Tcp tcp -> json.put("tcp", new HostPort(tcp.host(), tcp.port()).toString());
+            case CheckTarget.Grpc grpc -> {
+                json.put(
+                                "grpc",
+                                new HostPort(grpc.address(), grpc.port())
+                                        + (grpc.service().isEmpty() ? "" : "/" + grpc.service()))
+                        .put("grpc_use_tls", grpc.tls())
+                        .put("tls_skip_verify", grpc.tlsSkipVerify());
+                putServerName(json, grpc.tlsServerName());
+            }
+            case CheckTarget.Script script -> script.args().forEach(json.putArray("args")::add);
         }
     }
 

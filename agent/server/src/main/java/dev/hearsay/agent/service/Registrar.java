@@ -319,7 +319,7 @@ final class Registrar {
                 .toMillis();
         if (leftMillis > 0) {
             node.report(check.id(), report.status(), report.output()).join();
-            var unused = thread.schedule(expire, leftMillis, TimeUnit.MILLISECONDS);
+            var _ = thread.schedule(expire, leftMillis, TimeUnit.MILLISECONDS);
         } else {
             expire.run();
         }

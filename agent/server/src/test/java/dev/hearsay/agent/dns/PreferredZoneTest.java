@@ -28,7 +28,7 @@ class PreferredZoneTest {
 
     @Test
     void aTagOrAddressFamilyThatTheZoneLacksIsFoundElsewhere() {
-        var unused = pool.cluster(1)
+        var _ = pool.cluster(1)
                 .services()
                 .register(Service.of("web", 99).withTags("rare").withAddress("::1"));
         offer(2, 1, 1, 1);
@@ -41,7 +41,7 @@ class PreferredZoneTest {
         pool.cluster(0).services().prefer(Prefer.ZONE);
         for (int node = 0; node < instances.length; node++) {
             for (int port = 1; port <= instances[node]; port++) {
-                var unused = pool.cluster(node)
+                var _ = pool.cluster(node)
                         .services()
                         .register(Service.of("web", port).withId("w" + port));
             }

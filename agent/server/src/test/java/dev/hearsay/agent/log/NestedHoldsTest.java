@@ -56,9 +56,9 @@ class NestedHoldsTest {
         clusters.run(ofSeconds(8));
         brief.close();
         clusters.await(next, ofSeconds(5));
-        var unusedWithTimeout = leases.tryHold("job", ofMinutes(1));
+        var _ = leases.tryHold("job", ofMinutes(1));
         clusters.await(clusters.cluster(1).leases().claim("job"), ofSeconds(5));
-        var unusedForAnotherMember = leases.claim("job");
+        var _ = leases.claim("job");
 
         clusters.run(ofMinutes(2));
 

@@ -166,7 +166,7 @@ class AgentServicesTest {
         services = new AgentServices(node, file, ScriptChecks.OFF);
         services.watch("web", instances -> {
             if (!instances.isEmpty()) {
-                var unused = node.services().register(Service.of("db", 1));
+                var _ = node.services().register(Service.of("db", 1));
                 throw new IllegalStateException("a fault of the watcher");
             }
         });

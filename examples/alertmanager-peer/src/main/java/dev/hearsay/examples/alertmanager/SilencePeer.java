@@ -95,7 +95,7 @@ final class SilencePeer implements Delegate {
         // Gossip reaches everybody only if each repeats what it did not know; it ends because what is known is not
         // repeated.
         if (!changes.isEmpty() && encoded.size() <= MAX_GOSSIPED_BYTES) {
-            var unused = cluster.broadcast(encoded.toByteArray());
+            var _ = cluster.broadcast(encoded.toByteArray());
         }
     }
 

@@ -105,7 +105,7 @@ final class Story implements AutoCloseable {
                 () -> liar.peers().stream().allMatch(each -> each.topics().contains(name)));
         // The last lies may find nobody who still listens.
         IntStream.range(0, LIES).mapToObj(lies).toList().forEach(lie -> {
-            var unused = topic.publish(lie);
+            var _ = topic.publish(lie);
         });
         awaitAll(
                 "the liar's exclusion",

@@ -117,7 +117,7 @@ class DynamoTest {
             }
             for (Coordinator store : troubled.stores) {
                 String item = store.cluster().self().name() + "/" + round;
-                var unused = store.get(CART)
+                var _ = store.get(CART)
                         .thenCompose(read ->
                                 store.put(CART, read.clock(), List.of(String.join(" ", items(read, item)))))
                         .thenRun(() -> acknowledged.add(item));

@@ -64,11 +64,11 @@ public final class FeatureFlags implements AutoCloseable {
         this.log = log;
         this.watch = state.watch(new Watcher());
         applyAll();
-        var unused = renewal.scheduleAtFixedRate(this::renew, 0, LEASE.toMillis() / 3, TimeUnit.MILLISECONDS);
+        var _ = renewal.scheduleAtFixedRate(this::renew, 0, LEASE.toMillis() / 3, TimeUnit.MILLISECONDS);
     }
 
     private void renew() {
-        var unused = workers.add(name, LEASE);
+        var _ = workers.add(name, LEASE);
     }
 
     /** Whether a flag is on: a look into this process' memory. */
@@ -111,7 +111,7 @@ public final class FeatureFlags implements AutoCloseable {
     private void apply(String flag, String value) {
         if (!value.equals(applied.put(flag, value))) {
             log.accept(name + ": " + flag + " is " + value);
-            var unused = state.counter("switched/" + flag).add(1);
+            var _ = state.counter("switched/" + flag).add(1);
         }
     }
 

@@ -127,7 +127,7 @@ public final class SimulatedRun {
         }
 
         <T> void then(CompletableFuture<T> call, Consumer<T> next) {
-            var unused = call.thenAccept(next).exceptionally(failure -> {
+            var _ = call.thenAccept(next).exceptionally(failure -> {
                 accuracy.completeExceptionally(failure);
                 return null;
             });
@@ -135,7 +135,7 @@ public final class SimulatedRun {
 
         void stepAfter(double stepLengths) {
             long delay = Math.round(stepLengths * STEP.toMillis());
-            var unused = sim.scheduler(index).schedule(this::step, delay, MILLISECONDS);
+            var _ = sim.scheduler(index).schedule(this::step, delay, MILLISECONDS);
         }
     }
 

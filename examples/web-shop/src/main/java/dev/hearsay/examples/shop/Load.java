@@ -38,7 +38,7 @@ final class Load implements AutoCloseable {
         long gap = 1000 / CALLS_PER_SECOND;
         for (Frontend frontend : frontends) {
             for (int i = 0; i < CLIENTS_PER_FRONTEND; i++) {
-                var unused = clients.scheduleAtFixedRate(
+                var _ = clients.scheduleAtFixedRate(
                         () -> call(frontend), i * gap, CLIENTS_PER_FRONTEND * gap, TimeUnit.MILLISECONDS);
             }
         }

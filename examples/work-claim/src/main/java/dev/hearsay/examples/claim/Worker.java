@@ -45,7 +45,7 @@ final class Worker implements AutoCloseable {
                 // Both sides of a split do the same steps, so the one that has got further has done them all.
                 .onConflict((older, newer) -> position(older) >= position(newer) ? older : newer)
                 .build();
-        var unused = thread.scheduleAtFixedRate(this::stepAll, pace.toNanos(), pace.toNanos(), TimeUnit.NANOSECONDS);
+        var _ = thread.scheduleAtFixedRate(this::stepAll, pace.toNanos(), pace.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     CompletableFuture<List<Integer>> held() {

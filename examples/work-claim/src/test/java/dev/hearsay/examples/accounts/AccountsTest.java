@@ -89,7 +89,7 @@ class AccountsTest {
         for (int old = 0; old < 3; old++) {
             start(old + 3);
             depositFor(3, old + 1, old + 2);
-            var unused = clusters.cluster(old).leave().thenRun(clusters.cluster(old)::close);
+            var _ = clusters.cluster(old).leave().thenRun(clusters.cluster(old)::close);
             depositFor(3, old + 1, old + 2, old + 3);
         }
         assertNothingIsLost(3, 4, 5);
@@ -138,7 +138,7 @@ class AccountsTest {
             for (int sender : senders) {
                 String account = accountPrefix + random.nextInt(12);
                 unacknowledged++;
-                var unused = members.get(sender)
+                var _ = members.get(sender)
                         .request(account, Account.DEPOSIT, 1L)
                         .thenAccept(balance -> {
                             unacknowledged--;

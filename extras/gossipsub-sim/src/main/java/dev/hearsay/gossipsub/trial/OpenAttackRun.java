@@ -128,7 +128,7 @@ public record OpenAttackRun(double lostPercent, int p99Millis, double sybilShare
             sybils.add(sybil.id());
             List<Peer> victims = new ArrayList<>(honest);
             for (int i = 0; i < attack.linksPerSybil && !victims.isEmpty(); i++) {
-                var unused = sybil.connect(
+                var _ = sybil.connect(
                         victims.remove(random.below(victims.size())).addresses().get(0));
             }
         }
@@ -138,7 +138,7 @@ public record OpenAttackRun(double lostPercent, int p99Millis, double sybilShare
                 byte[] data = ByteBuffer.allocate(BYTES)
                         .putLong(network.now().toMillis())
                         .array();
-                var unused = topics.get(random.below(honestPeers)).publish(data);
+                var _ = topics.get(random.below(honestPeers)).publish(data);
                 network.run(Duration.ofMillis(1000 / PER_SECOND));
             }
         }

@@ -166,7 +166,7 @@ class CrowdTest {
         PeerTopic author = passive.get().join();
         for (int i = 0; i < 40; i++) {
             network.after(Duration.ofSeconds(i), () -> {
-                var unused = author.publish("x");
+                var _ = author.publish("x");
             });
         }
         network.run(Duration.ofSeconds(1));

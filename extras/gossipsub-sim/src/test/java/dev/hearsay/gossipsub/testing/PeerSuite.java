@@ -185,7 +185,7 @@ abstract class PeerSuite {
         PeerTopic tx = liar.topic("tx").join();
 
         IntStream.range(0, 5).forEach(i -> {
-            var unused = tx.publish("lie " + i);
+            var _ = tx.publish("lie " + i);
         });
 
         await(() -> alice.explain(liar.id()).standing() == Explanation.Standing.GRAYLISTED
@@ -347,7 +347,7 @@ abstract class PeerSuite {
         }
         for (int i = 0; i < 100; i++) {
             for (PeerTopic topic : topics) {
-                var unused = topic.publish(i + " ".repeat(10_000));
+                var _ = topic.publish(i + " ".repeat(10_000));
             }
         }
 

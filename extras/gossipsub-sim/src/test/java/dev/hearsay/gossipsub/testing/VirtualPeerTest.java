@@ -45,7 +45,7 @@ class VirtualPeerTest extends PeerSuite {
     void aPublisherThatNeverWaitsIsRefusedAtTheBound() {
         PeerTopic topic = listener().topic("t").unsigned(MessageIds.SHA_256).join();
         for (int i = 0; i < 16_384; i++) {
-            var unused = topic.publish("" + i);
+            var _ = topic.publish("" + i);
         }
         assertTrue(failure(topic.publish("more")).contains("too many messages are waiting"));
         network.run(Duration.ofSeconds(11));
@@ -106,7 +106,7 @@ class VirtualPeerTest extends PeerSuite {
             Peer peer = network.peer().listen("/ip4/0.0.0.0/tcp/1").seed(first).start();
             PeerTopic topic = peer.topic("t").join();
             topic.subscribe(message -> trace.add(network.now() + " " + peer + " " + message));
-            var unused = topic.publish("x");
+            var _ = topic.publish("x");
         }
         // All start and publish in one instant, and still each hears all.
         network.await(() -> trace.size() == 36, Duration.ofSeconds(10));

@@ -236,7 +236,7 @@ public final class NodeBuilder implements Peer.Builder {
     private static List<String> extend(@Nullable List<String> earlier, String... networks) {
         List<String> all = new ArrayList<>(earlier == null ? List.of() : earlier);
         all.addAll(List.of(networks));
-        var unused = AllowList.of(all);
+        var _ = AllowList.of(all);
         return List.copyOf(all);
     }
 }

@@ -94,7 +94,7 @@ final class Validation {
         }
         entry.asked = true;
         try {
-            var unused = validator.apply(entry.message).whenComplete((verdict, failure) -> {
+            var _ = validator.apply(entry.message).whenComplete((verdict, failure) -> {
                 context.host.execute(() -> answered(entry, verdict, failure));
             });
         } catch (RuntimeException e) {

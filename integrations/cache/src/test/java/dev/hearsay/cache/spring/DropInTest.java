@@ -359,7 +359,7 @@ class DropInTest {
         String key = "hearsay.cache/default";
         int heartbeats = 0;
         for (int step = 0; step < 50; step++) {
-            var unused = state.fact(key, new byte[1]);
+            var _ = state.fact(key, new byte[1]);
             sim.run(ofMillis(millis / 50));
             heartbeats += state.snapshot().facts("n0").get(key).length > 1 ? 1 : 0;
         }

@@ -147,10 +147,10 @@ public final class FirstJoin {
                 ready.complete(null);
             } else {
                 // It listens for a cluster that has it as a seed.
-                var unusedReady = lifecycle.ready().thenRun(() -> ready.complete(null));
-                var unusedTimeout = waited.completeOnTimeout(null, timeout.toNanos(), TimeUnit.NANOSECONDS);
+                var _ = lifecycle.ready().thenRun(() -> ready.complete(null));
+                var _ = waited.completeOnTimeout(null, timeout.toNanos(), TimeUnit.NANOSECONDS);
             }
-            var unused = ready.thenRun(() -> waited.complete(null));
+            var _ = ready.thenRun(() -> waited.complete(null));
             return;
         }
         // Without a life cycle: completes when waiting longer for a seed has no use.
@@ -186,7 +186,7 @@ public final class FirstJoin {
             }
         });
         List<?> all = Stream.concat(seeds.stream(), found.stream()).toList();
-        var unused = ready.thenRun(() -> {
+        var _ = ready.thenRun(() -> {
             searched.complete(null);
             progress.close();
             company.close();
@@ -209,7 +209,7 @@ public final class FirstJoin {
     private void follow(CompletableFuture<Void> searched) {
         if (lifecycle == null) {
             // Any member's state has to do.
-            var unused = searched.thenCompose(
+            var _ = searched.thenCompose(
                             done -> liveMembers() > 1 ? cluster.state().caughtUp() : searched)
                     .runAfterEither(waited, () -> ready.complete(null));
             return;

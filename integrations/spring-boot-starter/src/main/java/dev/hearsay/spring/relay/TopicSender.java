@@ -26,7 +26,7 @@ final class TopicSender<T> {
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException refusal ? refusal : e;
         }
-        var unused = confirmed.whenComplete((done, failure) -> {
+        var _ = confirmed.whenComplete((done, failure) -> {
             if (!failing.getAndSet(failure != null) && failure != null) {
                 log.warn(
                         "No other instance confirms messages on '{}'. They may arrive late: {}",

@@ -194,7 +194,7 @@ class CounterApplication {
 
         @EventListener(ApplicationReadyEvent.class)
         void begin() {
-            var unused = timer.scheduleWithFixedDelay(this::step, 0, 50, TimeUnit.MILLISECONDS);
+            var _ = timer.scheduleWithFixedDelay(this::step, 0, 50, TimeUnit.MILLISECONDS);
         }
 
         @EventListener(ContextClosedEvent.class)

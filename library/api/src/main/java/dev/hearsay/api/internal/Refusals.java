@@ -43,17 +43,19 @@ public final class Refusals {
     private static RuntimeException convert(RuntimeException refusal, Verdict passing, Verdict lasting) {
         String message = String.valueOf(refusal.getMessage());
         RuntimeException failure;
-        if (refusal instanceof StateOverrun overrun) {
-            failure = new HearsayOverrunException(passing, message, overrun.retryAfterMillis());
-        } else if (refusal instanceof IllegalArgumentException) {
-            failure = new HearsayArgumentException(lasting, message, refusal.getCause());
-        } else if (refusal instanceof NoSuchElementException) {
-            // A service or check may be registered later.
-            failure = new HearsayNoSuchElementException(passing, message);
-        } else {
-            boolean mayPass =
-                    refusal instanceof NoRoom || (refusal instanceof HearsayFailure own && own.retryMayHelp());
-            failure = new HearsayStateException(mayPass ? passing : lasting, message, refusal.getCause());
+        switch (refusal) {
+            case StateOverrun overrun ->
+                failure = new HearsayOverrunException(passing, message, overrun.retryAfterMillis());
+            case IllegalArgumentException _ ->
+                failure = new HearsayArgumentException(lasting, message, refusal.getCause());
+            case NoSuchElementException _ ->
+                // A service or check may be registered later.
+                failure = new HearsayNoSuchElementException(passing, message);
+            default -> {
+                boolean mayPass =
+                        refusal instanceof NoRoom || (refusal instanceof HearsayFailure own && own.retryMayHelp());
+                failure = new HearsayStateException(mayPass ? passing : lasting, message, refusal.getCause());
+            }
         }
         failure.setStackTrace(refusal.getStackTrace());
         return failure;

@@ -13,16 +13,15 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Write {
     /** Returns the bytes of the value or element that this write stores, or 0. */
     default int contentBytes() {
-        if (this instanceof MapPut put) {
-            return put.value.length();
-        } else if (this instanceof Fact fact && fact.value != null) {
-            return fact.value.length();
-        } else if (this instanceof SetAdd add) {
-            return add.element.length();
-        } else if (this instanceof RegisterSet set) {
-            return set.value.length();
-        }
-        return this instanceof RegisterReplace replace ? replace.value.length() : 0;
+        return switch (this) {
+            case MapPut put -> put.value.length();
+            case Fact fact
+            when fact.value != null -> fact.value.length();
+            case SetAdd add -> add.element.length();
+            case RegisterSet set -> set.value.length();
+            case RegisterReplace replace -> replace.value.length();
+default -> 0;
+        };
     }
 
     /** Sets a fact of this member, or removes it if the value is null. The key must not be empty. */

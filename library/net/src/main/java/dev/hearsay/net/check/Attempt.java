@@ -67,7 +67,7 @@ abstract class Attempt {
 
     /** Runs the action after the verdict, or when the run is cancelled. */
     final void onEnd(Executor loop, Runnable action) {
-        var unused = result.whenCompleteAsync((verdict, cancelled) -> action.run(), loop);
+        var _ = result.whenCompleteAsync((verdict, cancelled) -> action.run(), loop);
     }
 
     final void finish(HealthStatus status, String why) {

@@ -42,7 +42,7 @@ public final class NetCheckRunner implements CheckRunner {
             throw new IllegalArgumentException(
                     "script checks are disabled: allow them with Hearsay.Builder.scriptChecks(true)");
         } else if (target instanceof CheckTarget.Http http) {
-            var unused = HttpAttempt.endpointOf(http);
+            var _ = HttpAttempt.endpointOf(http);
         } else if (target instanceof CheckTarget.Grpc) {
             requireHttp2();
         }

@@ -48,7 +48,7 @@ final class ScriptChecks {
                 result.completeExceptionally(e);
             }
         });
-        var unused = result.whenComplete((verdict, failure) -> {
+        var _ = result.whenComplete((verdict, failure) -> {
             if (result.isCancelled()) {
                 task.cancel(true);
                 pool.purge();

@@ -21,6 +21,6 @@ final class TcpAttempt extends Attempt {
     @Override
     void ask(Channel channel) {
         finish(HealthStatus.PASSING, "Success");
-        var unused = channel.close();
+        var _ = channel.close();
     }
 }

@@ -84,7 +84,7 @@ public final class ProbeServer {
     private void answerFor(NetCluster cluster, boolean sharesState) {
         NodeLifecycle lifecycle = cluster.feature(NodeLifecycle.class);
         // Begins a voter's wait, even if the application never asks.
-        var unused = cluster.ready();
+        var _ = cluster.ready();
         answers = new Answers(new Probes(cluster, () -> awaited(lifecycle)), new PrometheusText(cluster, sharesState));
         cluster.beforeFree(this::close);
     }

@@ -70,7 +70,7 @@ final class Rewrite {
             millis = last.getLong();
         }
         Path partial = path.resolveSibling(path.getFileName() + ".partial");
-        var unused = partial.toFile().delete();
+        var _ = partial.toFile().delete();
         LogFile draft;
         try {
             long end = Math.max(LogHeader.FRONT, length) + logBytes;
@@ -82,7 +82,7 @@ final class Rewrite {
             throw withNeed(e);
         }
         report(keepCopy(partial));
-        var unusedToo = partial.toFile().delete();
+        var _ = partial.toFile().delete();
         return draft;
     }
 

@@ -85,7 +85,7 @@ final class StoreFiles {
         }
         Kept kept = new Kept(List.copyOf(found.live().slots()), marks, found.damaged());
         // The folder may be read-only.
-        var unused = oldReserve(path).toFile().delete();
+        var _ = oldReserve(path).toFile().delete();
         Rewrite rewrite = header != null && kept.damaged() == 0 ? null : new Rewrite(file, path, step, kept);
         LogStore store;
         if (rewrite != null && (header == null || rewrite.hasRoom())) {

@@ -107,7 +107,7 @@ public final class StoreWriter implements StateStore {
      * @param onBroken hears why the writer's thread has died
      */
     public void reportTo(ConditionList list, Consumer<Throwable> onBroken) {
-        var unused = broken.thenAccept(onBroken);
+        var _ = broken.thenAccept(onBroken);
         conditions.reportTo(list);
     }
 

@@ -37,7 +37,7 @@ final class EpollPacketSocket extends SimpleChannelInboundHandler<DatagramPacket
 
     @Override
     public void write(byte[] packet, Address to) {
-        var unused = channel.write(new DatagramPacket(Unpooled.wrappedBuffer(packet), Endpoints.toSocket(to)))
+        var _ = channel.write(new DatagramPacket(Unpooled.wrappedBuffer(packet), Endpoints.toSocket(to)))
                 .addListener(sending -> {
                     if (!sending.isSuccess()) {
                         listener.onSendFailed(to, sending.cause());

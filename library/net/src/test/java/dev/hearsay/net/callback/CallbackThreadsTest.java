@@ -100,7 +100,7 @@ class CallbackThreadsTest {
         threads.setKeepAliveTime(1, TimeUnit.MILLISECONDS);
         CountDownLatch all = new CountDownLatch(2 * CallbackThreads.THREADS);
         for (int i = 0; i < 2 * CallbackThreads.THREADS; i++) {
-            var unused = threads.submit(() -> {
+            var _ = threads.submit(() -> {
                 all.countDown();
                 return all.await(20, TimeUnit.SECONDS);
             });
@@ -145,7 +145,7 @@ class CallbackThreadsTest {
         AtomicInteger running = new AtomicInteger();
         CountDownLatch reached = new CountDownLatch(1);
         for (int i = 0; i < 20_000; i++) {
-            var unused = threads.submit(() -> {
+            var _ = threads.submit(() -> {
                 if (running.incrementAndGet() == 50) {
                     reached.countDown();
                 }

@@ -27,7 +27,7 @@ final class StoreChild {
         for (int i = Integer.parseInt(arguments[1]); ; i++) {
             int number = i;
             free.acquire();
-            var unused = node.state()
+            var _ = node.state()
                     .map("m", Codec.TEXT)
                     .put("key" + number % KEYS, number + PADDING)
                     .thenRun(() -> {

@@ -335,8 +335,7 @@ final class Survey {
 
     private void onStatus(Contact contact, Status status) {
         if (status.absentees().length() > 0) {
-            var unused =
-                    context.feature(NodePresence.class).learn(status.absentees().toArray());
+            var _ = context.feature(NodePresence.class).learn(status.absentees().toArray());
         }
         // A member that knows more members may have met the cluster since this one joined it.
         int live = loop.snapshot().live();

@@ -44,7 +44,7 @@ public abstract class AwaitedFuture<T> extends CompletableFuture<T> {
             return made;
         }
         AwaitedFuture<U> next = made instanceof AwaitedFuture<U> awaited ? awaited : Chained.make();
-        var unused = next.whenComplete((value, failure) -> next.abandonSource());
+        var _ = next.whenComplete((value, failure) -> next.abandonSource());
         next.source = closable;
         return next;
     }

@@ -156,9 +156,7 @@ public final class FallbackExecutor implements Executor {
 
     private void useSpare() {
         // Virtual threads do not run out, and start late only while the processors are busy.
-        if (!hasTerminated()
-                && inside.stream().noneMatch(Thread::isVirtual)
-                && told.compareAndSet(false, true)) {
+        if (!hasTerminated() && inside.stream().noneMatch(Thread::isVirtual) && told.compareAndSet(false, true)) {
             log.warn(
                     "member '{}': a callback waits, and the application's executor has no other thread for functions chained to futures. They run on another "
                             + "executor meanwhile. To avoid that, give the executor more threads, or use the default one",

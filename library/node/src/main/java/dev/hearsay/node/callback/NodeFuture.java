@@ -65,7 +65,7 @@ public final class NodeFuture<T> extends AwaitedFuture<T> {
 
     /** Runs the chained functions. */
     void publish() {
-        var unused = outcome.whenComplete((value, failure) -> {
+        var _ = outcome.whenComplete((value, failure) -> {
             if (failure == null) {
                 super.complete(value);
             } else {

@@ -95,7 +95,7 @@ public final class Promises {
         CompletableFuture<Void> shared = outcome(track(new NodeFuture<Void>(loop), made, failure -> {}));
         PromiseGroup group =
                 new PromiseGroup(shared, loop::promise, (futures, failure) -> settleAll(call, futures, failure));
-        var unused = shared.whenComplete((value, failure) -> group.onOutcome(failure));
+        var _ = shared.whenComplete((value, failure) -> group.onOutcome(failure));
         return group;
     }
 
@@ -132,7 +132,7 @@ public final class Promises {
 
     /** Returns the future, and reports its failure, which the application may never read. {@code call} must be a constant. */
     public <T> CompletableFuture<T> reported(String call, CompletableFuture<T> future) {
-        var unused = outcome(future).handle((value, failure) -> {
+        var _ = outcome(future).handle((value, failure) -> {
             if (failure != null) {
                 failures.accept(call, cause(failure));
             }
@@ -152,7 +152,7 @@ public final class Promises {
             made.put(number, promise);
             requests.remove(number);
             RunningWork.Task task = work.open(RunningWork.Kind.REQUEST);
-            var unused = outcome(promise).whenComplete((value, failure) -> task.close());
+            var _ = outcome(promise).whenComplete((value, failure) -> task.close());
         });
     }
 
@@ -160,7 +160,7 @@ public final class Promises {
             CompletableFuture<T> promise, Map<Long, CompletableFuture<?>> pending, Consumer<Throwable> onFailure) {
         long number = last.incrementAndGet();
         pending.put(number, promise);
-        var unused = outcome(promise).handle((value, failure) -> {
+        var _ = outcome(promise).handle((value, failure) -> {
             if (failure != null) {
                 onFailure.accept(failure);
             }
@@ -230,7 +230,7 @@ public final class Promises {
     }
 
     private void leaveWhenDone(CompletableFuture<?> end, Kind kind, long contentBytes) {
-        var unused = outcome(end).whenComplete((value, failure) -> limiter.leave(kind, contentBytes));
+        var _ = outcome(end).whenComplete((value, failure) -> limiter.leave(kind, contentBytes));
     }
 
     /** Reads from the node on its loop, and completes with the answer. */

@@ -56,7 +56,7 @@ final class DampingNotices {
             return;
         }
         // The next notice makes up for a lost one.
-        var unused = context.request(name, RequestType.of(REQUEST), new byte[0]);
+        var _ = context.request(name, RequestType.of(REQUEST), new byte[0]);
         context.loop().schedule(() -> tell(name), Math.max(MIN_PAUSE_NANOS, round()));
     }
 }

@@ -81,7 +81,7 @@ final class Examination {
         while (asking < AT_ONCE && !waiting.isEmpty() && !result.isDone()) {
             String member = waiting.remove();
             asking++;
-            var unused = context.request(member, MemberReport.REQUEST, new byte[0])
+            var _ = context.request(member, MemberReport.REQUEST, new byte[0])
                     .thenApply(MemberReport::decode)
                     .whenComplete((report, failure) -> context.loop().command(() -> {
                         if (failure == null) {

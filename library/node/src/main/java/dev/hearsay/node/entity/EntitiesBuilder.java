@@ -138,7 +138,7 @@ final class EntitiesBuilder<E> implements Entities.Builder<E> {
             // Otherwise the waiting handlers of a few types could take all threads.
             long threads = CHAIN * concurrency;
             shared.raiseBound(threads);
-            var unused = started.closed().whenComplete((done, failure) -> shared.raiseBound(-threads));
+            var _ = started.closed().whenComplete((done, failure) -> shared.raiseBound(-threads));
         }
         return new EntitySender<>(started);
     }

@@ -129,7 +129,7 @@ final class EntityHost<E> {
         try {
             settings.executor().execute(() -> EntityThread.run(this::work));
         } catch (RejectedExecutionException e) {
-            var unused = context.callbacks().rejections().retry(this::startWorker);
+            var _ = context.callbacks().rejections().retry(this::startWorker);
         }
     }
 
@@ -142,7 +142,7 @@ final class EntityHost<E> {
             if (call.stage == null) {
                 call.end(Envelope.notStarted(context.name()), null);
             } else {
-                var unused = call.stage.whenComplete(call::end);
+                var _ = call.stage.whenComplete(call::end);
             }
         }
     }
@@ -222,7 +222,7 @@ final class EntityHost<E> {
 
         void end(byte[] reply, @Nullable Throwable failure) {
             if (handlerStarted && turn.interrupted) {
-                var unused = started.thenCompose(partitions -> partitions.request(turn.key(), EXPIRE, new byte[0]));
+                var _ = started.thenCompose(partitions -> partitions.request(turn.key(), EXPIRE, new byte[0]));
             }
             if (failure != null && turn.job != null && onFailure(turn.job, Promises.cause(failure))) {
                 wakeWorkers();

@@ -61,7 +61,7 @@ public final class NodeEntities implements HandsOver {
     /** Keeps the table until its partitions have ended. */
     void add(EntityTable<?> table, Partitions partitions) {
         tables.add(table);
-        var unused = partitions.closed().thenRun(() -> tables.remove(table));
+        var _ = partitions.closed().thenRun(() -> tables.remove(table));
     }
 
     @Override

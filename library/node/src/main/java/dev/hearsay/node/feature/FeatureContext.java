@@ -56,7 +56,7 @@ public interface FeatureContext {
 
     /** Gives a future's value or failure to the action in a later turn of the loop, unless the node has stopped by then. */
     default <T> void whenDone(CompletableFuture<T> future, BiConsumer<T, @Nullable Throwable> action) {
-        var unused = Promises.outcome(future)
+        var _ = Promises.outcome(future)
                 .whenComplete((value, failure) -> loop().command(() -> action.accept(value, failure)));
     }
 

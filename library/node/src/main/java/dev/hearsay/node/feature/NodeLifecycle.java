@@ -131,7 +131,7 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     private synchronized void awaitVote(Leases leases) {
         if (voting == null) {
             voting = Promises.outcome(leases.ready());
-            var unused = voting.thenRun(this::notifySubscribers);
+            var _ = voting.thenRun(this::notifySubscribers);
         }
     }
 
@@ -225,7 +225,7 @@ public final class NodeLifecycle implements Lifecycle, DeferredJoin, Feature {
     /** Comes before each call whose result waits for the join, because the caller may block the thread that would begin it. */
     public void beginJoin() {
         if (phase.arriving()) {
-            var unused = askFramework();
+            var _ = askFramework();
         }
     }
 

@@ -113,7 +113,7 @@ public final class Joins {
             promises.complete(result, done);
         });
         run.callAs(call);
-        var unused = result.whenComplete((done, failure) -> {
+        var _ = result.whenComplete((done, failure) -> {
             if (failure != null) {
                 loop.execute(run::abandon);
             }
@@ -280,7 +280,7 @@ public final class Joins {
 
     /** On the loop: withdraws from the sources, and then runs the action. */
     public void withdraw(Runnable next) {
-        var unused = sources.replace(List.of()).thenRun(next);
+        var _ = sources.replace(List.of()).thenRun(next);
     }
 
     /** On the loop: asks the seeds and sources once more. Completes when all have answered, or after that time. */

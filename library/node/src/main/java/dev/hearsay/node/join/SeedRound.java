@@ -30,7 +30,7 @@ final class SeedRound {
         pending = 1 + sources.size();
         joins.add(startJoin.apply(fixed, this::collect));
         for (SourceCaller source : sources) {
-            var unused = source.refresh().thenRun(() -> onAnswer(source));
+            var _ = source.refresh().thenRun(() -> onAnswer(source));
         }
     }
 

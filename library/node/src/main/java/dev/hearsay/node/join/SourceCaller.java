@@ -171,7 +171,7 @@ final class SourceCaller {
     /** Withdraws this member after the running call, which could announce it again. Completes on the loop, in time. */
     CompletableFuture<Void> withdraw() {
         ClusterMember self = self();
-        var unused = returned.thenRun(() -> interrupt = runner.start(() -> {
+        var _ = returned.thenRun(() -> interrupt = runner.start(() -> {
             try {
                 source.withdraw(self);
                 loop.command(() -> withdrawn.complete(null));

@@ -49,7 +49,7 @@ final class JobRun {
 
     /** Calls the action once, on the loop or on the job's thread. */
     void onOutcome(Consumer<Outcome> action) {
-        var unused = outcome.thenAccept(action);
+        var _ = outcome.thenAccept(action);
     }
 
     /** Runs the job on the application's executor unless the grant has ended, and then the action on the loop. */

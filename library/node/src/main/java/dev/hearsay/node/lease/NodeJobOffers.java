@@ -116,7 +116,7 @@ public final class NodeJobOffers implements JobOffers, Feature {
     public Subscription beginStart() {
         CompletableFuture<Void> ended = new CompletableFuture<>();
         context.loop().command(() -> starts++);
-        var unused = ended.thenRun(() -> context.loop().command(() -> {
+        var _ = ended.thenRun(() -> context.loop().command(() -> {
             starts--;
             onChange();
         }));

@@ -49,7 +49,7 @@ final class ReleasedWrites {
         if (!fetches.includes(mark)) {
             CompletableFuture<Void> ended = new CompletableFuture<>();
             CompletableFuture<Void> all = fetching.merge(scope, ended, CompletableFuture::allOf);
-            var unused = all.thenRun(() -> fetching.remove(scope, all));
+            var _ = all.thenRun(() -> fetching.remove(scope, all));
             fetches.await(member, mark, wanted, fetched -> ended.complete(null));
         }
     }
@@ -63,7 +63,7 @@ final class ReleasedWrites {
         if (open.length == 0) {
             return fetches.mark();
         }
-        var unused = CompletableFuture.allOf(open)
+        var _ = CompletableFuture.allOf(open)
                 .thenRun(() ->
                         loop.command(() -> send.accept(candidate, Marked.of(new Settled(attempt), fetches.mark()))));
         return Mark.PENDING;

@@ -132,7 +132,7 @@ public final class ActivityLog implements Feature {
         if (lease.isHeld() && leases.admits("lease")) {
             String text = ControlCharacters.escape(lease.toString());
             log.info("member '{}' holds the {}", context.name(), text);
-            var unused = Promises.outcome(lease.ended())
+            var _ = Promises.outcome(lease.ended())
                     .thenRun(() -> log.info("member '{}' no longer holds the {}", context.name(), text));
         }
     }

@@ -150,7 +150,7 @@ final class Application {
     /** The callbacks alternate, and the failed one may have begun some work. Runs on the executor. */
     private void undoFailedLoad(int partition) {
         try {
-            var unused = settings.onRelease().apply(partition);
+            var _ = settings.onRelease().apply(partition);
         } catch (RuntimeException | Error e) {
             // Usual: the callback has found no data. The load's own exception is the one to report.
             log.debug("{}: onRelease of partition {} has failed after a failed onAcquire", host.name(), partition, e);
@@ -227,7 +227,7 @@ final class Application {
         held.unanswered++;
         held.late += late;
         CompletableFuture<byte[]> answered = host.onLoop(reply);
-        var unused = answered.whenComplete((bytes, failure) -> {
+        var _ = answered.whenComplete((bytes, failure) -> {
             held.late -= late;
             if (--held.unanswered == 0 && held.state != null) {
                 held.drained.complete(null);
@@ -330,7 +330,7 @@ final class Application {
             turns.withdraw(partition);
             queue.withdraw(partition).forEach(call -> call.otherwise().run());
         }
-        var unused = held.drained.thenRun(() -> submitRelease(partition, held, returned));
+        var _ = held.drained.thenRun(() -> submitRelease(partition, held, returned));
         if (held.unanswered == 0 || host.loop().stopped()) {
             held.drained.complete(null);
         } else {

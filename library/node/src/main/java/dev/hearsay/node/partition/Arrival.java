@@ -38,7 +38,7 @@ final class Arrival {
         holds.incrementAndGet();
         CompletableFuture<Void> closed = new CompletableFuture<>();
         // On the loop, so that seeds which were given just before count.
-        var unused = host.onLoop(closed).thenRun(() -> {
+        var _ = host.onLoop(closed).thenRun(() -> {
             holds.decrementAndGet();
             host.context().lifecycle().notifySubscribers();
             onChange.run();

@@ -61,7 +61,7 @@ final class HandoffDriver implements HandoffOutbox {
         this.application = new Application(host, settings, log, this::onLoadEnded);
         this.machine = new PartitionHandoff(host.name(), settings, host.messages(), map, now(), this);
         this.presence = host.context().feature(NodePresence.class);
-        var unused = ended.thenRun(presence.onEnded(
+        var _ = ended.thenRun(presence.onEnded(
                 member -> host.loop().execute(() -> input(() -> machine.onGone(member)))));
     }
 
@@ -206,7 +206,7 @@ final class HandoffDriver implements HandoffOutbox {
         application.beginLeave();
         // A handler that starts between two takes delays the next releases, so handlers get only half of the time.
         Runnable cancel = host.loop().schedule(this::redirectRequests, Math.min(nanos, budgetNanos) / 2);
-        var unused = ended.thenRun(cancel);
+        var _ = ended.thenRun(cancel);
         input(() -> machine.leave(nanos, mayStrand && !settings.withoutData()));
         return await(mayStrand ? left : ended, nanos + Math.min(nanos / 2, LAST_RELEASES_NANOS));
     }
@@ -288,7 +288,7 @@ final class HandoffDriver implements HandoffOutbox {
 
     /** Makes an input of an outcome. It runs as a task of its own, because a future would swallow what it throws. */
     private <T> void inputAfter(CompletableFuture<T> future, Consumer<T> onValue, Consumer<Throwable> onFailure) {
-        var unused = future.whenComplete((value, failure) -> host.loop()
+        var _ = future.whenComplete((value, failure) -> host.loop()
                 .execute(() -> input(
                         failure == null
                                 ? () -> onValue.accept(value)
@@ -375,7 +375,7 @@ final class HandoffDriver implements HandoffOutbox {
         Take take = requireNonNull(takes.remove(request));
         byte[] grant = grant(partition, state, take);
         // The later pieces go in the turn of the first.
-        var unused = (repeated && take.offset <= 0 ? routes.inTurn(grant) : CompletableFuture.completedFuture(grant))
+        var _ = (repeated && take.offset <= 0 ? routes.inTurn(grant) : CompletableFuture.completedFuture(grant))
                 .thenAccept(take.reply::complete);
     }
 

@@ -105,10 +105,10 @@ final class HandoffRelays {
                         return;
                     }
                     set(member, relay);
-                    var unused = failure == null ? first.complete(reply) : first.completeExceptionally(failure);
+                    var _ = failure == null ? first.complete(reply) : first.completeExceptionally(failure);
                 }))
                 .toArray(CompletableFuture<?>[]::new);
-        var unused = CompletableFuture.allOf(all).whenComplete((none, failure) -> first.completeExceptionally(direct));
+        var _ = CompletableFuture.allOf(all).whenComplete((none, failure) -> first.completeExceptionally(direct));
         return first;
     }
 
@@ -170,18 +170,17 @@ final class HandoffRelays {
     }
 
     private void probe(String member) {
-        var unused = host.onLoop(host.context().request(member, PROBE, Frame.EMPTY))
-                .whenComplete((reply, failure) -> {
-                    Hop hop = hops.get(member);
-                    if (failure != null
-                            && unanswered(failure)
-                            && hop != null
-                            && host.loop().nanoTime() - hop.since < LIFE_NANOS
-                            && !host.loop().stopped()) {
-                        host.loop().schedule(() -> probe(member), PROBE_NANOS);
-                    } else {
-                        hops.remove(member);
-                    }
-                });
+        var _ = host.onLoop(host.context().request(member, PROBE, Frame.EMPTY)).whenComplete((reply, failure) -> {
+            Hop hop = hops.get(member);
+            if (failure != null
+                    && unanswered(failure)
+                    && hop != null
+                    && host.loop().nanoTime() - hop.since < LIFE_NANOS
+                    && !host.loop().stopped()) {
+                host.loop().schedule(() -> probe(member), PROBE_NANOS);
+            } else {
+                hops.remove(member);
+            }
+        });
     }
 }

@@ -43,7 +43,7 @@ record Host(FeatureContext context, Callbacks callbacks) {
     /** Returns a future with the same outcome that completes on the loop, even while the node's executor is busy. */
     <T> CompletableFuture<T> onLoop(CompletableFuture<T> future) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        var unused = Promises.outcome(future)
+        var _ = Promises.outcome(future)
                 .whenComplete((value, failure) -> loop().execute(() -> {
                     if (failure == null) {
                         result.complete(value);

@@ -69,14 +69,13 @@ record KeyCall(String key, String name, byte[] payload) {
                         partition,
                         requireNonNull(type.request().decode(call.payload), "the codec returned null"),
                         carrier));
-                var unused = requireNonNull(stage, "the handler returned no stage")
-                        .whenComplete((value, failure) -> {
-                            if (failure == null) {
-                                result.complete(value);
-                            } else {
-                                result.completeExceptionally(failure);
-                            }
-                        });
+                var _ = requireNonNull(stage, "the handler returned no stage").whenComplete((value, failure) -> {
+                    if (failure == null) {
+                        result.complete(value);
+                    } else {
+                        result.completeExceptionally(failure);
+                    }
+                });
             } catch (Exception | Error e) {
                 result.completeExceptionally(e);
             }

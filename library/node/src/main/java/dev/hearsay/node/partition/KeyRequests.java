@@ -78,7 +78,7 @@ final class KeyRequests {
             search.refuse(owner, "the waiting requests to its owner have reached the limit of maxRequestsInFlight");
             return;
         }
-        var unused = Promises.outcome(search.result).whenComplete((reply, failure) -> open.remove(owner));
+        var _ = Promises.outcome(search.result).whenComplete((reply, failure) -> open.remove(owner));
         if (!host.promises().post(CallLimiter.Kind.REQUEST, search.body.length, search::askOwner)) {
             search.refuse(host.name(), host.promises().limiter().refusal());
         }
@@ -146,7 +146,7 @@ final class KeyRequests {
                     .request(member, RequestType.of(KeyCall.REQUEST + handoff).withTimeout(left), headers, body);
             attempt = sent;
             // A refusal is handled at once, or the payload would go through the loop's queue again, uncounted.
-            var unused = (sent.isDone() ? sent : host.onLoop(sent)).whenComplete((reply, failure) -> {
+            var _ = (sent.isDone() ? sent : host.onLoop(sent)).whenComplete((reply, failure) -> {
                 if (failure == null) {
                     onReply(member, owner, reply);
                 } else {

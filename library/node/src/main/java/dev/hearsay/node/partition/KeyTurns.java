@@ -75,7 +75,7 @@ final class KeyTurns {
 
     private void start(Key key, Runnable onIdle) {
         key.overdueSeconds = 0;
-        var unused = key.current.answered.whenComplete((reply, failure) -> {
+        var _ = key.current.answered.whenComplete((reply, failure) -> {
             if (key.waiting.isEmpty()) {
                 onIdle.run();
             } else {

@@ -268,7 +268,7 @@ final class LivePartitions implements Partitions {
     private boolean seeksHeir() {
         if (heirSearch == null && leaving && map.members().isEmpty()) {
             heirSearch = host.context().askSeeds(HEIR_SEARCH_NANOS);
-            var unused = heirSearch.thenRun(this::onMembersChanged);
+            var _ = heirSearch.thenRun(this::onMembersChanged);
         }
         return heirSearch != null && !heirSearch.isDone();
     }
@@ -458,7 +458,7 @@ final class LivePartitions implements Partitions {
             end();
         } else if (!host.loop().stopped()) {
             node.onClosing(this);
-            var unused = handoff.close().thenRun(this::end);
+            var _ = handoff.close().thenRun(this::end);
         }
     }
 

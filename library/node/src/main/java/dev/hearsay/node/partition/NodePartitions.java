@@ -328,7 +328,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         host.loop().submit(() -> {
             if (!host.loop().stopped()) {
                 withdrawn |= !handoffs.isEmpty();
-                var unused = beginHandoff(Long.MAX_VALUE)
+                var _ = beginHandoff(Long.MAX_VALUE)
                         .thenRun(() -> host.promises().complete(result, null));
             }
         });

@@ -70,7 +70,7 @@ final class Briefings {
 
     private void tellLater(List<String> members) {
         context.loop().command(() -> {
-            var unused = tell(members, context.setup().messages().timeout());
+            var _ = tell(members, context.setup().messages().timeout());
         });
     }
 

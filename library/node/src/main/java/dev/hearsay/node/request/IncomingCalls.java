@@ -370,7 +370,7 @@ final class IncomingCalls {
                 if (stage == null) {
                     onResult(null, null);
                 } else {
-                    var unused = stage.whenComplete(this::onResult);
+                    var _ = stage.whenComplete(this::onResult);
                 }
             } catch (Exception | Error e) {
                 onFailure(e);

@@ -42,7 +42,7 @@ final class QuorumCall<R> {
         for (String member : members) {
             CompletableFuture<R> call = ask.apply(member);
             calls.add(call);
-            var unused = call.whenComplete((reply, failure) -> onOutcome(member, reply, failure));
+            var _ = call.whenComplete((reply, failure) -> onOutcome(member, reply, failure));
         }
         return result;
     }

@@ -61,6 +61,6 @@ final class SerialQueue {
         for (int i = 1; i < MAX_BATCH && last.isDone() && !waiting.isEmpty(); i++) {
             last = waiting.remove().start();
         }
-        var unused = last.whenComplete((value, failure) -> loop.execute(this::proceed));
+        var _ = last.whenComplete((value, failure) -> loop.execute(this::proceed));
     }
 }

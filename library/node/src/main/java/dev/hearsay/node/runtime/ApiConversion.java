@@ -88,29 +88,19 @@ public final class ApiConversion {
     }
 
     private static Kind kind(Event.MemberEvent event) {
-        if (event instanceof Event.MemberJoined) {
-            return Kind.JOINED;
-        } else if (event instanceof Event.MemberUpdated) {
-            return Kind.UPDATED;
-        } else if (event instanceof Event.MemberSuspected) {
-            return Kind.SUSPECTED;
-        } else if (event instanceof Event.MemberRefuted) {
-            return Kind.REFUTED;
-        } else if (event instanceof Event.MemberFailed) {
-            return Kind.FAILED;
-        } else if (event instanceof Event.MemberDamped) {
-            return Kind.DAMPED;
-        } else if (event instanceof Event.MemberLeaving) {
-            return Kind.LEAVING;
-        } else if (event instanceof Event.MemberLeft) {
-            return Kind.LEFT;
-        } else if (event instanceof Event.MemberReaped) {
-            return Kind.REAPED;
-        } else if (event instanceof Event.NameConflict) {
-            return Kind.NAME_CONFLICT;
-        } else if (event instanceof Event.NameLost) {
-            return Kind.NAME_LOST;
-        }
-        throw new IllegalArgumentException("unknown event " + event);
+        return switch (event) {
+            case Event.MemberJoined _ -> Kind.JOINED;
+            case Event.MemberUpdated _ -> Kind.UPDATED;
+            case Event.MemberSuspected _ -> Kind.SUSPECTED;
+            case Event.MemberRefuted _ -> Kind.REFUTED;
+            case Event.MemberFailed _ -> Kind.FAILED;
+            case Event.MemberDamped _ -> Kind.DAMPED;
+            case Event.MemberLeaving _ -> Kind.LEAVING;
+            case Event.MemberLeft _ -> Kind.LEFT;
+            case Event.MemberReaped _ -> Kind.REAPED;
+            case Event.NameConflict _ -> Kind.NAME_CONFLICT;
+            case Event.NameLost _ -> Kind.NAME_LOST;
+            default -> throw new IllegalArgumentException("unknown event " + event);
+        };
     }
 }

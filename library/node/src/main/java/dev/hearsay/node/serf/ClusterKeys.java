@@ -195,7 +195,7 @@ final class ClusterKeys implements Keys {
             log.warn("member '{}' could not do what {} wants: {}", context.name(), query, e.getMessage());
             answer = failed(String.valueOf(e.getMessage()));
         }
-        var unused = query.respond(KeyMessages.answer(answer).toArray()).whenComplete((done, failure) -> {
+        var _ = query.respond(KeyMessages.answer(answer).toArray()).whenComplete((done, failure) -> {
             if (failure != null) {
                 log.warn("member '{}' did not answer {}: {}", context.name(), query, failure.getMessage());
             }

@@ -89,7 +89,7 @@ final class NameVotes {
                     .findFirst()
                     .map(member -> ConflictMessages.answer(holder(member)))
                     .orElseGet(() -> ConflictMessages.answer(null));
-            var unused = query.respond(answer.toArray());
+            var _ = query.respond(answer.toArray());
         }
         return true;
     }

@@ -104,7 +104,7 @@ public final class SerfLayer {
             context.promises().attempt(result, (node, now, out) -> node.ask(number, question, now, out));
         });
         if (posted) {
-            var unused = result.whenComplete((any, failure) -> {
+            var _ = result.whenComplete((any, failure) -> {
                 if (failure != null) {
                     context.loop().command(() -> abandon(number));
                 }

@@ -109,8 +109,7 @@ final class RunningCheck {
             return;
         }
         cancelNext = () -> running.cancel(true);
-        var unused =
-                running.exceptionally(RunningCheck::failed).thenAccept(result -> loop.execute(() -> onResult(result)));
+        var _ = running.exceptionally(RunningCheck::failed).thenAccept(result -> loop.execute(() -> onResult(result)));
     }
 
     private static CheckRunner.Result failed(Throwable failure) {

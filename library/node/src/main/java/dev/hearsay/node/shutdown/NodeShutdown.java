@@ -329,7 +329,7 @@ public final class NodeShutdown implements GracefulLeave, LeaveBudget, Feature {
             task.close();
             return false;
         }
-        var unused = finished.whenComplete((value, failure) -> task.close());
+        var _ = finished.whenComplete((value, failure) -> task.close());
         return true;
     }
 

@@ -117,7 +117,7 @@ final class NodeBackup implements StateBackup, StateImport.Target {
         }
         long count = backup.finish();
         if (count > 0) {
-            var unused = remember(opened);
+            var _ = remember(opened);
         }
         return count;
     }
@@ -175,7 +175,7 @@ final class NodeBackup implements StateBackup, StateImport.Target {
         }
         CompletableFuture<Imported> result = context.promises().make();
         unconfirmed = null;
-        var unused = checked.write(result::isCancelled).whenComplete((imported, stopped) -> {
+        var _ = checked.write(result::isCancelled).whenComplete((imported, stopped) -> {
             Throwable failure = stopped == null ? unconfirmed : stopped;
             importing.set(false);
             if (failure == null) {

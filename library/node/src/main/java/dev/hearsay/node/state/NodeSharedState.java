@@ -237,25 +237,26 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
 
     /** Handles an event, and returns whether it was about shared state. */
     public boolean on(Event event) {
-        if (event instanceof Event.StateChanged change) {
-            onChanged(change);
-        } else if (event instanceof Event.StateProgress progress) {
-            sync.onProgress(progress.complete());
-            watchers.onProgress(progress);
-        } else if (event instanceof Event.StateSynced synced) {
-            sync.onSynced();
-            stored.onSynced(synced.stamp(), core);
-        } else if (event instanceof Event.StateCompared compared) {
-            sync.onCompared(compared);
-        } else if (event instanceof Event.StateClockApart apart) {
-            clock.log(apart, core);
-        } else if (event instanceof Event.StateSetAside aside) {
-            stored.onSetAside(aside);
-        } else if (event instanceof Event.StateHandedOff) {
-            afterHandoff.forEach(context.loop()::command);
-            afterHandoff.clear();
-        } else {
-            return stateLog.on(event, context.loop().nanoTime());
+        switch (event) {
+            case Event.StateChanged change -> onChanged(change);
+            case Event.StateProgress progress -> {
+                sync.onProgress(progress.complete());
+                watchers.onProgress(progress);
+            }
+            case Event.StateSynced synced -> {
+                sync.onSynced();
+                stored.onSynced(synced.stamp(), core);
+            }
+            case Event.StateCompared compared -> sync.onCompared(compared);
+            case Event.StateClockApart apart -> clock.log(apart, core);
+            case Event.StateSetAside aside -> stored.onSetAside(aside);
+            case Event.StateHandedOff _ -> {
+                afterHandoff.forEach(context.loop()::command);
+                afterHandoff.clear();
+            }
+            default -> {
+                return stateLog.on(event, context.loop().nanoTime());
+            }
         }
         return true;
     }
@@ -329,7 +330,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     public void handOff(Runnable then) {
         CompletableFuture<Void> deposited = tickets().depositAll();
         afterHandoff.add(() -> {
-            var unused = deposited.thenRun(then);
+            var _ = deposited.thenRun(then);
         });
         context.loop().turn((node, now, out) -> node.handOffState(Long.MAX_VALUE, now, out));
     }

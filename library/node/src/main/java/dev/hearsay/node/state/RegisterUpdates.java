@@ -50,10 +50,10 @@ final class RegisterUpdates {
         if (!last.merge(register, mine, (before, next) -> before.posted ? next : before).posted) {
             return add(register, write);
         }
-        var unusedCleanup = visible.thenRun(() -> last.remove(register, mine));
+        var _ = visible.thenRun(() -> last.remove(register, mine));
         Runnable applied = () -> context.loop().command(() -> visible.complete(null));
         CompletableFuture<Void> written = write.run(applied);
-        var unused = Promises.outcome(written).whenComplete((done, failure) -> {
+        var _ = Promises.outcome(written).whenComplete((done, failure) -> {
             if (context.loop().stopped()) {
                 visible.complete(null);
             } else if (failure != null) {
@@ -75,14 +75,14 @@ final class RegisterUpdates {
         RunningWork.Task work = context.callbacks().work().open(RunningWork.Kind.WRITE);
         Pending mine = new Pending(visible, false);
         Pending before = last.put(register, mine);
-        var unusedCleanup = visible.thenRun(() -> {
+        var _ = visible.thenRun(() -> {
             last.remove(register, mine);
             work.close();
         });
         if (before == null) {
             run(update, promise, visible);
         } else {
-            var unused = before.visible.thenRun(() -> promises.run(() -> run(update, promise, visible)));
+            var _ = before.visible.thenRun(() -> promises.run(() -> run(update, promise, visible)));
         }
         return promise;
     }
@@ -96,7 +96,7 @@ final class RegisterUpdates {
         try {
             // In a later turn: a write's own turn publishes its entries only at its end.
             var written = update.run(() -> context.loop().command(() -> visible.complete(null)));
-            var unused = Promises.outcome(written).whenComplete((value, failure) -> {
+            var _ = Promises.outcome(written).whenComplete((value, failure) -> {
                 visible.complete(null);
                 if (failure == null) {
                     context.promises().complete(promise, value);

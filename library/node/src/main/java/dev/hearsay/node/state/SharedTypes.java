@@ -91,7 +91,7 @@ public final class SharedTypes {
                             Optional.ofNullable(state.unreadable().decodeOrThrow(codec, change)));
                 }
 
-                /** The listener still gets each key's latest value, which is all that it is promised. */
+                // The listener still gets each key's latest value, which is all that it is promised.
                 @Override
                 public void onGap(long dropped) {}
             };

@@ -218,7 +218,7 @@ public final class StateWriter {
         if (confirmer != null) {
             CallLimiter limiter = context.promises().limiter();
             limiter.enterConfirmed(entryBytes);
-            var unused = Promises.outcome(call.promise).handle((done, failure) -> {
+            var _ = Promises.outcome(call.promise).handle((done, failure) -> {
                 limiter.leaveConfirmed(entryBytes, failure == null);
                 return null;
             });
@@ -318,7 +318,7 @@ public final class StateWriter {
                 slices = Collections.emptyIterator();
             } else if (work == null) {
                 RunningWork.Task rest = context.callbacks().work().open(RunningWork.Kind.WRITE);
-                var unused = Promises.outcome(promise).whenComplete((done, failure) -> rest.close());
+                var _ = Promises.outcome(promise).whenComplete((done, failure) -> rest.close());
                 work = rest;
             }
             countAwaited(1);
@@ -343,7 +343,7 @@ public final class StateWriter {
                     store.whenKept(done);
                 }
             }
-            var unused = paced.thenRun(this::onWaitEnded);
+            var _ = paced.thenRun(this::onWaitEnded);
         }
 
         private synchronized int countAwaited(int more) {

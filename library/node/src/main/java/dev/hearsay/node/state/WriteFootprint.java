@@ -21,22 +21,17 @@ final class WriteFootprint {
 
     /** @param entries the table, after the write */
     static Collection<Entry> of(Write write, List<Entry> written, String self, NavigableMap<EntryId, Entry> entries) {
-        if (write instanceof Write.MapRemove remove) {
-            return Views.key(entries, StateKind.MAP, remove.map(), remove.key());
-        } else if (write instanceof Write.SetRemove remove) {
-            return Views.key(entries, StateKind.SET, remove.set(), remove.element());
-        } else if (write instanceof Write.RegisterSet set) {
-            return Views.collection(entries, StateKind.REGISTER, set.register());
-        } else if (write instanceof Write.RegisterReplace replace) {
-            return Views.collection(entries, StateKind.REGISTER, replace.register());
-        } else if (write instanceof Write.RegisterClear clear) {
-            return Views.collection(entries, StateKind.REGISTER, clear.register());
-        } else if (write instanceof Write.Delete delete) {
-            return find(entries, delete.version().id());
-        } else if (write instanceof Write.Fact fact) {
-            return find(entries, EntryId.first(StateKind.FACT, self), EntryId.first(StateKind.FACT, self, fact.key()));
-        }
-        return written;
+        return switch (write) {
+            case Write.MapRemove remove -> Views.key(entries, StateKind.MAP, remove.map(), remove.key());
+            case Write.SetRemove remove -> Views.key(entries, StateKind.SET, remove.set(), remove.element());
+            case Write.RegisterSet set -> Views.collection(entries, StateKind.REGISTER, set.register());
+            case Write.RegisterReplace replace -> Views.collection(entries, StateKind.REGISTER, replace.register());
+            case Write.RegisterClear clear -> Views.collection(entries, StateKind.REGISTER, clear.register());
+            case Write.Delete delete -> find(entries, delete.version().id());
+            case Write.Fact fact -> find(
+                        entries, EntryId.first(StateKind.FACT, self), EntryId.first(StateKind.FACT, self, fact.key()));
+            default -> written;
+        };
     }
 
     private static List<Entry> find(NavigableMap<EntryId, Entry> entries, EntryId... ids) {

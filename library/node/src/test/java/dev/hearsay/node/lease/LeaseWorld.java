@@ -357,18 +357,16 @@ final class LeaseWorld {
         }
 
         void receive(String from, LeaseMessage message) {
-            if (message instanceof Propose proposal) {
-                machine.votedAt = Math.max(machine.votedAt, now + machine.wallError);
-                boolean placed = !machine.old && !machines.get(Integer.parseInt(from)).old;
-                voter.onPropose(from, placed ? proposal : withoutPlace(proposal), machine.time(), this);
-            } else if (message instanceof Vote vote) {
-                candidate.onVote(from, vote, machine.time(), this);
-            } else if (message instanceof Release release) {
-                voter.onRelease(from, release, machine.time(), this);
-            } else if (message instanceof Turn turn) {
-                candidate.onTurn(from, turn, machine.time(), this);
-            } else {
-                candidate.onFreed(NAME, machine.time(), this);
+            switch (message) {
+                case Propose proposal -> {
+                    machine.votedAt = Math.max(machine.votedAt, now + machine.wallError);
+                    boolean placed = !machine.old && !machines.get(Integer.parseInt(from)).old;
+                    voter.onPropose(from, placed ? proposal : withoutPlace(proposal), machine.time(), this);
+                }
+                case Vote vote -> candidate.onVote(from, vote, machine.time(), this);
+                case Release release -> voter.onRelease(from, release, machine.time(), this);
+                case Turn turn -> candidate.onTurn(from, turn, machine.time(), this);
+                default -> candidate.onFreed(NAME, machine.time(), this);
             }
         }
 

@@ -117,7 +117,7 @@ class AbsencesTest {
             case "restart" -> failed(name, Trailer.announceRestart(META, 60));
             default -> failed(name, META);
         };
-        var unused = event.member().state().live() ? live.add(name) : live.remove(name);
+        var _ = event.member().state().live() ? live.add(name) : live.remove(name);
         absences.onEvents(List.of(event), live.size() + 1, now);
     }
 

@@ -162,25 +162,20 @@ public final class MessageCodec {
         abstract Message read(MessageCodec codec, int to, boolean serfAbove) throws WireException;
 
         static Form of(Message message) {
-            if (message instanceof Message.Ping) {
-                return PING;
-            } else if (message instanceof Message.IndirectPing) {
-                return INDIRECT_PING;
-            } else if (message instanceof Message.Ack) {
-                return ACK;
-            } else if (message instanceof Message.Nack) {
-                return NACK;
-            } else if (message instanceof Message.Suspect) {
-                return SUSPECT;
-            } else if (message instanceof Message.Dead) {
-                return DEAD;
-            } else if (message instanceof Message.Alive) {
-                return ALIVE;
-            } else if (message instanceof Message.UserEvent || message instanceof Message.Upper) {
-                // Test events by their class, as in MemberlistSizes.
-                return USER;
-            }
-            throw new IllegalArgumentException(message.getClass() + " is not a single message");
+            return switch (message) {
+                case Message.Ping _ -> PING;
+                case Message.IndirectPing _ -> INDIRECT_PING;
+                case Message.Ack _ -> ACK;
+                case Message.Nack _ -> NACK;
+                case Message.Suspect _ -> SUSPECT;
+                case Message.Dead _ -> DEAD;
+                case Message.Alive _ -> ALIVE;
+                case Message.UserEvent _, Message.Upper _ -> {
+                    // Test events by their class, as in MemberlistSizes.
+                    yield USER;
+}
+                default -> throw new IllegalArgumentException(message.getClass() + " is not a single message");
+            };
         }
 
         static Form of(int kind) throws WireException {

@@ -61,41 +61,43 @@ public final class SerfCodec {
     }
 
     public static void write(Message.Upper message, RawWriter out) {
-        if (message instanceof Message.LeaveIntent leave) {
-            out.octet(Kind.SERF_LEAVE);
-            out.map(3);
-            leave(leave, out);
-        } else if (message instanceof Message.BoundLeaveIntent bound) {
-            out.octet(Kind.SERF_LEAVE);
-            out.map(bound.forced() ? 5 : 4);
-            if (bound.forced()) {
-                out.key(Field.FORCED).bool(true);
+        switch (message) {
+            case Message.LeaveIntent leave -> {
+                out.octet(Kind.SERF_LEAVE);
+                out.map(3);
+                leave(leave, out);
             }
-            out.key(Field.INCARNATION).number(bound.incarnation());
-            leave(bound.intent(), out);
-        } else if (message instanceof Message.JoinIntent join) {
-            out.octet(Kind.SERF_JOIN);
-            out.map(2);
-            intent(join.time(), join.node(), out);
-        } else if (message instanceof Message.UserEvent event) {
-            event(event, out);
-        } else if (message instanceof Message.Query query) {
-            query(query, out);
-        } else if (message instanceof Message.QueryAnswer answer) {
-            answer(answer, out);
-        } else if (message instanceof Message.Relay relay) {
-            relay(relay, out);
-        } else if (message instanceof Message.Heartbeats heartbeats) {
-            extension(Kind.EXTENSION_VERSION, Kind.EXTENSION_HEARTBEATS, out);
-            heartbeats(heartbeats, out);
-        } else if (message instanceof Message.Extension frame) {
-            extension(frame.version(), frame.kind(), out);
-            out.octets(frame.body());
-        } else if (message instanceof Message.State state) {
-            extension(Kind.EXTENSION_VERSION, Kind.EXTENSION_STATE, out);
-            StateCodec.write(state.frame(), out);
-        } else {
-            out.octets(((Message.User) message).content());
+            case Message.BoundLeaveIntent bound -> {
+                out.octet(Kind.SERF_LEAVE);
+                out.map(bound.forced() ? 5 : 4);
+                if (bound.forced()) {
+                    out.key(Field.FORCED).bool(true);
+                }
+                out.key(Field.INCARNATION).number(bound.incarnation());
+                leave(bound.intent(), out);
+            }
+            case Message.JoinIntent join -> {
+                out.octet(Kind.SERF_JOIN);
+                out.map(2);
+                intent(join.time(), join.node(), out);
+            }
+            case Message.UserEvent event -> event(event, out);
+            case Message.Query query -> query(query, out);
+            case Message.QueryAnswer answer -> answer(answer, out);
+            case Message.Relay relay -> relay(relay, out);
+            case Message.Heartbeats heartbeats -> {
+                extension(Kind.EXTENSION_VERSION, Kind.EXTENSION_HEARTBEATS, out);
+                heartbeats(heartbeats, out);
+            }
+            case Message.Extension frame -> {
+                extension(frame.version(), frame.kind(), out);
+                out.octets(frame.body());
+            }
+            case Message.State state -> {
+                extension(Kind.EXTENSION_VERSION, Kind.EXTENSION_STATE, out);
+                StateCodec.write(state.frame(), out);
+            }
+            case Message.User user -> out.octets(user.content());
         }
     }
 

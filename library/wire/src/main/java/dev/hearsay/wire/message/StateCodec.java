@@ -81,58 +81,65 @@ public final class StateCodec {
     // ---- writing
 
     static void write(StateFrame frame, RawWriter out) {
-        if (frame instanceof StateFrame.News news) {
-            out.octet(NEWS);
-            out.varint(news.entries().size());
-            for (StateFrame.Pushed pushed : news.entries()) {
-                out.octet(pushed.hops());
-                entry(pushed.entry(), null, out);
+        switch (frame) {
+            case StateFrame.News news -> {
+                out.octet(NEWS);
+                out.varint(news.entries().size());
+                for (StateFrame.Pushed pushed : news.entries()) {
+                    out.octet(pushed.hops());
+                    entry(pushed.entry(), null, out);
+                }
+                hashes(news.announced(), out);
+                hashes(news.large(), out);
             }
-            hashes(news.announced(), out);
-            hashes(news.large(), out);
-        } else if (frame instanceof StateFrame.Want want) {
-            out.octet(WANT);
-            hashes(want.hashes(), out);
-            if (want.packed()) {
-                out.octet(1);
+            case StateFrame.Want want -> {
+                out.octet(WANT);
+                hashes(want.hashes(), out);
+                if (want.packed()) {
+                    out.octet(1);
+                }
             }
-        } else if (frame instanceof StateFrame.Summary summary) {
-            out.octet(SUMMARY);
-            out.octet(summary.answer() ? 1 : 0);
-            out.fixed(summary.number(), Integer.BYTES);
-            out.fixed(summary.sum(), Long.BYTES);
-            out.varint(summary.count());
-            settled(summary.settled(), out);
-            out.varint(summary.steadySeconds());
-        } else if (frame instanceof StateFrame.MoreCells more) {
-            out.octet(MORE_CELLS);
-            out.fixed(more.number(), Integer.BYTES);
-            out.varint(more.count());
-        } else if (frame instanceof StateFrame.Cells cells) {
-            cells(cells, out);
-        } else if (frame instanceof StateFrame.FetchAll all) {
-            out.octet(FETCH_ALL);
-            EntryId after = all.after();
-            out.octet(after == null ? 0 : 1);
-            if (after != null) {
-                id(after, out);
-                out.fixed(after.owner(), Long.BYTES);
+            case StateFrame.Summary summary -> {
+                out.octet(SUMMARY);
+                out.octet(summary.answer() ? 1 : 0);
+                out.fixed(summary.number(), Integer.BYTES);
+                out.fixed(summary.sum(), Long.BYTES);
+                out.varint(summary.count());
+                settled(summary.settled(), out);
+                out.varint(summary.steadySeconds());
             }
-        } else if (frame instanceof StateFrame.Chunk chunk) {
-            out.octet(chunk.packed() ? PACKED_CHUNK : CHUNK);
-            out.octet(chunk.more() ? 1 : 0);
-            out.varint(chunk.total());
-            settled(chunk.settled(), out);
-            entries(chunk.entries(), chunk.packed(), out);
-        } else if (frame instanceof StateFrame.Relayed relayed) {
-            out.octet(OFFER);
-            entries(relayed.entries(), false, out);
-            out.octet(ROUTED);
-            hashes(relayed.route(), out);
-        } else {
-            StateFrame.Offer offer = (StateFrame.Offer) frame;
-            out.octet(offer.packed() ? PACKED_OFFER : OFFER);
-            entries(offer.entries(), offer.packed(), out);
+            case StateFrame.MoreCells more -> {
+                out.octet(MORE_CELLS);
+                out.fixed(more.number(), Integer.BYTES);
+                out.varint(more.count());
+            }
+            case StateFrame.Cells cells -> cells(cells, out);
+            case StateFrame.FetchAll all -> {
+                out.octet(FETCH_ALL);
+                EntryId after = all.after();
+                out.octet(after == null ? 0 : 1);
+                if (after != null) {
+                    id(after, out);
+                    out.fixed(after.owner(), Long.BYTES);
+                }
+            }
+            case StateFrame.Chunk chunk -> {
+                out.octet(chunk.packed() ? PACKED_CHUNK : CHUNK);
+                out.octet(chunk.more() ? 1 : 0);
+                out.varint(chunk.total());
+                settled(chunk.settled(), out);
+                entries(chunk.entries(), chunk.packed(), out);
+            }
+            case StateFrame.Relayed relayed -> {
+                out.octet(OFFER);
+                entries(relayed.entries(), false, out);
+                out.octet(ROUTED);
+                hashes(relayed.route(), out);
+            }
+            case StateFrame.Offer offer -> {
+                out.octet(offer.packed() ? PACKED_OFFER : OFFER);
+                entries(offer.entries(), offer.packed(), out);
+            }
         }
     }
 

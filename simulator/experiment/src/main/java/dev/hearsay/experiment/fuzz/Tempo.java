@@ -33,29 +33,34 @@ enum Tempo {
     /** Returns the scenario's {@code config} section. */
     Map<String, Object> config(Dice dice) {
         Map<String, Object> config = new LinkedHashMap<>();
-        if (this == SECONDS) {
-            config.put("pushPullInterval", "5s");
-            config.put("reconnectInterval", "5s");
-            config.put("flapThreshold", "0");
-            if (dice.chance(40)) {
-                config.put("reapFailedAfter", "3s");
-                config.put("state", RandomOperations.keys("grace", "3s", "skew", "2s"));
+        switch (this) {
+            case SECONDS -> {
+                config.put("pushPullInterval", "5s");
+                config.put("reconnectInterval", "5s");
+                config.put("flapThreshold", "0");
+                if (dice.chance(40)) {
+                    config.put("reapFailedAfter", "3s");
+                    config.put("state", RandomOperations.keys("grace", "3s", "skew", "2s"));
+                }
             }
-        } else if (this == SHORT_MEMORY) {
-            String memory = dice.spread(2, 20) * 60 + "s";
-            config.put("reapFailedAfter", memory);
-            config.put("reapLeftAfter", memory);
-            ScenarioTree.section(config, "state").put("grace", dice.between(1, 3) * 60 + "s");
-        } else if (this == DAYS) {
-            config.put("protocolPeriod", "60s");
-            config.put("gossipInterval", "30s");
-            config.put("pushPullInterval", "600s");
-            config.put("reconnectInterval", "600s");
-            config.put("leaveTimeout", "300s");
-            ScenarioTree.section(config, "state").put("exchange", "60s");
-            if (dice.chance(30)) {
-                config.put("reapFailedAfter", "3h");
+            case SHORT_MEMORY -> {
+                String memory = dice.spread(2, 20) * 60 + "s";
+                config.put("reapFailedAfter", memory);
+                config.put("reapLeftAfter", memory);
+                ScenarioTree.section(config, "state").put("grace", dice.between(1, 3) * 60 + "s");
             }
+            case DAYS -> {
+                config.put("protocolPeriod", "60s");
+                config.put("gossipInterval", "30s");
+                config.put("pushPullInterval", "600s");
+                config.put("reconnectInterval", "600s");
+                config.put("leaveTimeout", "300s");
+                ScenarioTree.section(config, "state").put("exchange", "60s");
+                if (dice.chance(30)) {
+                    config.put("reapFailedAfter", "3h");
+                }
+            }
+            default -> {}
         }
         return config;
     }

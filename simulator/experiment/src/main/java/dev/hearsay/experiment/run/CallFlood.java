@@ -45,7 +45,7 @@ final class CallFlood {
                     ? member.request(live.get(i / 10 % live.size()).name(), RequestType.ECHO, new byte[100])
                     : member.coordinates();
             open.merge(process, 1, Integer::sum);
-            var unused = call.whenComplete((value, failure) -> open.merge(process, -1, Integer::sum));
+            var _ = call.whenComplete((value, failure) -> open.merge(process, -1, Integer::sum));
         }
     }
 }

@@ -83,114 +83,140 @@ final class FaultInjector {
     }
 
     private Injection injection(Action action, Prng random) {
-        if (action instanceof Fault.Crash crash) {
-            BitSet who = choose(crash.who(), random);
-            return until -> starting(cluster.kill(who, false));
-        } else if (action instanceof Fault.PowerOff off) {
-            BitSet who = choose(off.who(), random);
-            return until -> starting(cluster.kill(who, true));
-        } else if (action instanceof Fault.Restart restart) {
-            BitSet who = choose(restart.who(), random);
-            return once(until -> cluster.start(who, restart.elsewhere()));
-        } else if (action instanceof Fault.Leave leave) {
-            BitSet who = choose(leave.who(), random);
-            return until -> starting(cluster.stop(who, true));
-        } else if (action instanceof Fault.Pause pause) {
-            BitSet who = choose(pause.who(), random);
-            return until -> standStill(who, "pause");
-        } else if (action instanceof Fault.Block block) {
-            BitSet who = choose(block.who(), random);
-            return until -> touching(
-                    cluster.toEach(who, "block", cluster.sim::block),
-                    Kind.BLOCK,
-                    "was blocked",
-                    members -> cluster.toEach(members, "unblock", cluster.sim::unblock));
-        } else if (action instanceof Fault.BreakStreams streams) {
-            BitSet who = choose(streams.who(), random);
-            return once(until -> cluster.toEach(who, "streams break", cluster.sim::breakStreams));
-        } else if (action instanceof Fault.RollingRestart rolling) {
-            int[] order = choose(rolling.who(), random).stream().toArray();
-            return once(until -> operations.roll(rolling, order, 0, until));
-        } else if (action instanceof Fault.Churn churn) {
-            int[] among = choose(churn.who(), random).stream().toArray();
-            return once(until -> churn(churn, among, random, until));
-        } else if (action instanceof Fault.Pauses pauses) {
-            BitSet who = choose(pauses.who(), random);
-            return until -> {
-                LongConsumer end = cluster.truth.expose(who);
-                who.stream().forEach(member -> pauseLater(pauses, member, random, until));
-                return () -> end.accept(cluster.now());
-            };
+        switch (action) {
+            case Fault.Crash crash -> {
+                BitSet who = choose(crash.who(), random);
+                return until -> starting(cluster.kill(who, false));
+            }
+            case Fault.PowerOff off -> {
+                BitSet who = choose(off.who(), random);
+                return until -> starting(cluster.kill(who, true));
+            }
+            case Fault.Restart restart -> {
+                BitSet who = choose(restart.who(), random);
+                return once(until -> cluster.start(who, restart.elsewhere()));
+            }
+            case Fault.Leave leave -> {
+                BitSet who = choose(leave.who(), random);
+                return until -> starting(cluster.stop(who, true));
+            }
+            case Fault.Pause pause -> {
+                BitSet who = choose(pause.who(), random);
+                return until -> standStill(who, "pause");
+            }
+            case Fault.Block block -> {
+                BitSet who = choose(block.who(), random);
+                return until -> touching(
+                        cluster.toEach(who, "block", cluster.sim::block),
+                        Kind.BLOCK,
+                        "was blocked",
+                        members -> cluster.toEach(members, "unblock", cluster.sim::unblock));
+            }
+            case Fault.BreakStreams streams -> {
+                BitSet who = choose(streams.who(), random);
+                return once(until -> cluster.toEach(who, "streams break", cluster.sim::breakStreams));
+            }
+            case Fault.RollingRestart rolling -> {
+                int[] order = choose(rolling.who(), random).stream().toArray();
+                return once(until -> operations.roll(rolling, order, 0, until));
+            }
+            case Fault.Churn churn -> {
+                int[] among = choose(churn.who(), random).stream().toArray();
+                return once(until -> churn(churn, among, random, until));
+            }
+            case Fault.Pauses pauses -> {
+                BitSet who = choose(pauses.who(), random);
+                return until -> {
+                    LongConsumer end = cluster.truth.expose(who);
+                    who.stream().forEach(member -> pauseLater(pauses, member, random, until));
+                    return () -> end.accept(cluster.now());
+                };
+            }
+            default -> {
+                return action.needsLibrary() ? libraryInjection(action, random) : networkInjection(action, random);
+            }
         }
-        return action.needsLibrary() ? libraryInjection(action, random) : networkInjection(action, random);
     }
 
     private Injection libraryInjection(Action action, Prng random) {
         SimulatedClusters fixture = cluster.library().fixture;
-        if (action instanceof Fault.FullRestart restart) {
-            BitSet who = choose(restart.who(), random);
-            BitSet first = choose(restart.first(), random);
-            BitSet empty = choose(restart.empty(), random);
-            return until -> {
-                cluster.stop(who, restart.leave());
-                return () -> operations.startInRandomOrder(who, first, empty, restart.apart(), random);
-            };
-        } else if (action instanceof Fault.WrongKeyRollout rollout) {
-            BitSet who = choose(rollout.who(), random);
-            return until -> new WrongKeyRollout(
-                            cluster,
-                            who,
-                            member -> touching(
-                                    ScenarioCluster.only(member), Kind.WRONG_KEY, "had a wrong key", members -> {}))
-                    .begin();
-        } else if (action instanceof Fault.Scale scale) {
-            return until -> operations.scale(scale);
-        } else if (action instanceof Fault.Replace replace) {
-            BitSet who = choose(replace.who(), random);
-            return until -> operations.replace(who);
-        } else if (action instanceof Fault.Restore restore) {
-            Map<Integer, StoreCopy> copies = operations.copyAt(restore.copiedAt(), choose(restore.who(), random));
-            return until -> operations.restore(copies);
-        } else if (action instanceof Fault.Job job) {
-            BitSet who = choose(job.who(), random);
-            return until -> operations.runJobs(who);
-        } else if (action instanceof Fault.ForceLeave force) {
-            BitSet who = choose(force.who(), random);
-            return once(until -> operations.forceLeave(who));
-        } else if (action instanceof Fault.SetClock clock) {
-            return onApplications(
-                    choose(clock.who(), random),
-                    Kind.CLOCK,
-                    index -> moveClock(index, clock.by()),
-                    index -> moveClock(index, clock.by().negated()));
-        } else if (action instanceof Fault.RejectTasks reject) {
-            return onApplications(
-                    choose(reject.who(), random),
-                    Kind.REJECTED_TASKS,
-                    index -> fixture.rejectTasks(index, true),
-                    index -> fixture.rejectTasks(index, false));
-        } else if (action instanceof Fault.DelayTasks delay) {
-            return onApplications(
-                    choose(delay.who(), random),
-                    Kind.SLOW_TASKS,
-                    index -> fixture.delayTasks(index, delay.by()),
-                    index -> fixture.delayTasks(index, Duration.ZERO));
-        } else if (action instanceof Fault.Flood flood) {
-            BitSet who = choose(flood.who(), random);
-            return until -> {
-                Runnable end = slow(who, flood.input()).begin(until);
-                new CallFlood(cluster.library(), who).run(cluster.now(), until);
-                return end;
-            };
-        } else if (action instanceof Fault.DropConnections drop) {
-            BitSet who = choose(drop.who(), random);
-            return once(until -> cluster.processes
-                    .disturb(
-                            Kind.DROPPED_CONNECTIONS,
-                            cluster.toEach(who, "connections dropped", fixture::dropConnections))
-                    .run());
+        switch (action) {
+            case Fault.FullRestart restart -> {
+                BitSet who = choose(restart.who(), random);
+                BitSet first = choose(restart.first(), random);
+                BitSet empty = choose(restart.empty(), random);
+                return until -> {
+                    cluster.stop(who, restart.leave());
+                    return () -> operations.startInRandomOrder(who, first, empty, restart.apart(), random);
+                };
+            }
+            case Fault.WrongKeyRollout rollout -> {
+                BitSet who = choose(rollout.who(), random);
+                return until -> new WrongKeyRollout(
+                                cluster,
+                                who,
+                                member -> touching(
+                                        ScenarioCluster.only(member), Kind.WRONG_KEY, "had a wrong key", members -> {}))
+                        .begin();
+            }
+            case Fault.Scale scale -> {
+                return until -> operations.scale(scale);
+            }
+            case Fault.Replace replace -> {
+                BitSet who = choose(replace.who(), random);
+                return until -> operations.replace(who);
+            }
+            case Fault.Restore restore -> {
+                Map<Integer, StoreCopy> copies = operations.copyAt(restore.copiedAt(), choose(restore.who(), random));
+                return until -> operations.restore(copies);
+            }
+            case Fault.Job job -> {
+                BitSet who = choose(job.who(), random);
+                return until -> operations.runJobs(who);
+            }
+            case Fault.ForceLeave force -> {
+                BitSet who = choose(force.who(), random);
+                return once(until -> operations.forceLeave(who));
+            }
+            case Fault.SetClock clock -> {
+                return onApplications(
+                        choose(clock.who(), random),
+                        Kind.CLOCK,
+                        index -> moveClock(index, clock.by()),
+                        index -> moveClock(index, clock.by().negated()));
+            }
+            case Fault.RejectTasks reject -> {
+                return onApplications(
+                        choose(reject.who(), random),
+                        Kind.REJECTED_TASKS,
+                        index -> fixture.rejectTasks(index, true),
+                        index -> fixture.rejectTasks(index, false));
+            }
+            case Fault.DelayTasks delay -> {
+                return onApplications(
+                        choose(delay.who(), random),
+                        Kind.SLOW_TASKS,
+                        index -> fixture.delayTasks(index, delay.by()),
+                        index -> fixture.delayTasks(index, Duration.ZERO));
+            }
+            case Fault.Flood flood -> {
+                BitSet who = choose(flood.who(), random);
+                return until -> {
+                    Runnable end = slow(who, flood.input()).begin(until);
+                    new CallFlood(cluster.library(), who).run(cluster.now(), until);
+                    return end;
+                };
+            }
+            case Fault.DropConnections drop -> {
+                BitSet who = choose(drop.who(), random);
+                return once(until -> cluster.processes
+                        .disturb(
+                                Kind.DROPPED_CONNECTIONS,
+                                cluster.toEach(who, "connections dropped", fixture::dropConnections))
+                        .run());
+            }
+            default -> throw new IllegalStateException("nobody knows how to do " + action);
         }
-        throw new IllegalStateException("nobody knows how to do " + action);
     }
 
     private void moveClock(int member, Duration by) {
@@ -210,43 +236,44 @@ final class FaultInjector {
     }
 
     private Injection networkInjection(Action action, Prng random) {
-        if (action instanceof Fault.Partition partition) {
-            BitSet one = choose(partition.one(), random);
-            BitSet other = choose(partition.other(), one, random);
-            return until -> cut(cluster.sim.cuts()::partition, one, other);
-        } else if (action instanceof Fault.Cut cut) {
-            BitSet named = choose(cut.from().isRest() ? cut.to() : cut.from(), random);
-            BitSet other = choose(cut.from().isRest() ? cut.from() : cut.to(), named, random);
-            return cut.from().isRest()
-                    ? until -> cut(cluster.sim.cuts()::oneWay, other, named)
-                    : until -> cut(cluster.sim.cuts()::oneWay, named, other);
-        } else if (action instanceof Fault.KillProxy kill) {
-            BitSet who = choose(kill.who(), random);
-            return until -> killProxies(who);
-        } else if (action instanceof Fault.CutLink link) {
-            BitSet one = choose(link.one(), random);
-            BitSet other = choose(link.other(), one, random);
-            return until -> cutLinks(one, other);
-        } else if (action instanceof Fault.Degrade degrade) {
-            return onEach(
-                    choose(degrade.who(), random),
-                    Kind.LOSS,
-                    "lost packets",
-                    index -> cluster.sim.degrade(index, degrade.in(), degrade.out()),
-                    index -> cluster.sim.degrade(index, 0, 0));
-        } else if (action instanceof Fault.Slow slow) {
-            return slow(choose(slow.who(), random), slow.input());
-        } else if (action instanceof Fault.Drift drift) {
-            return onEach(
-                    choose(drift.who(), random),
-                    Kind.DRIFT,
-                    "had a clock that drifted",
-                    index -> cluster.sim.drift(index, drift.ppm()),
-                    index -> cluster.sim.drift(index, 0));
-        } else if (action instanceof Fault.ChangeNetwork network) {
-            return until -> changeNetwork(network.change());
-        }
-        throw new IllegalStateException("nobody knows how to do " + action);
+        return switch (action) {
+            case Fault.Partition partition -> {
+                BitSet one = choose(partition.one(), random);
+                BitSet other = choose(partition.other(), one, random);
+                yield until -> cut(cluster.sim.cuts()::partition, one, other);
+}
+            case Fault.Cut cut -> {
+                BitSet named = choose(cut.from().isRest() ? cut.to() : cut.from(), random);
+                BitSet other = choose(cut.from().isRest() ? cut.from() : cut.to(), named, random);
+                yield cut.from().isRest()
+                        ? until -> cut(cluster.sim.cuts()::oneWay, other, named)
+                        : until -> cut(cluster.sim.cuts()::oneWay, named, other);
+}
+            case Fault.KillProxy kill -> {
+                BitSet who = choose(kill.who(), random);
+                yield until -> killProxies(who);
+}
+            case Fault.CutLink link -> {
+                BitSet one = choose(link.one(), random);
+                BitSet other = choose(link.other(), one, random);
+                yield until -> cutLinks(one, other);
+}
+            case Fault.Degrade degrade -> onEach(
+                        choose(degrade.who(), random),
+                        Kind.LOSS,
+                        "lost packets",
+                        index -> cluster.sim.degrade(index, degrade.in(), degrade.out()),
+                        index -> cluster.sim.degrade(index, 0, 0));
+            case Fault.Slow slow -> slow(choose(slow.who(), random), slow.input());
+            case Fault.Drift drift -> onEach(
+                        choose(drift.who(), random),
+                        Kind.DRIFT,
+                        "had a clock that drifted",
+                        index -> cluster.sim.drift(index, drift.ppm()),
+                        index -> cluster.sim.drift(index, 0));
+            case Fault.ChangeNetwork network -> until -> changeNetwork(network.change());
+            default -> throw new IllegalStateException("nobody knows how to do " + action);
+        };
     }
 
     private Injection slow(BitSet who, Duration input) {

@@ -229,7 +229,7 @@ final class LibraryProcesses implements Processes {
         CompletableFuture<?>[] finished = workloads.stream()
                 .map(workload -> workload.stopping(instance).toCompletableFuture())
                 .toArray(CompletableFuture<?>[]::new);
-        var unused = CompletableFuture.allOf(finished)
+        var _ = CompletableFuture.allOf(finished)
                 .thenCompose(done -> instance.cluster().leave())
                 .thenCompose(left -> {
                     instance.cluster().close();

@@ -82,29 +82,26 @@ final class MemberStory {
 
     /** Describes an event in a few words; empty for routine events. */
     private static Optional<String> text(Event event) {
-        if (event instanceof Event.MemberSuspected suspected) {
-            return Optional.of(suspected.member().name() + " is suspected by " + suspected.accuser());
-        } else if (event instanceof Event.MemberFailed failed) {
-            return Optional.of(failed.member().name() + " has failed, says " + failed.accuser());
-        } else if (event instanceof Event.MemberEvent about) {
-            String what = switch (about.getClass().getSimpleName()) {
-                case "MemberJoined" -> "has joined";
-                case "MemberUpdated" -> "has other metadata";
-                case "MemberRefuted" -> "has refuted";
-                case "MemberDamped" -> "is damped: it has failed too often";
-                case "MemberLeaving" -> "is leaving";
-                case "MemberLeft" -> "has left";
-                case "MemberReaped" -> "is forgotten";
-                default -> about.getClass().getSimpleName();
-            };
-            return Optional.of(about.member().name() + " " + what);
-        } else if (event instanceof Event.LocalPause pause) {
-            return Optional.of("it was away for " + pause.nanos() / 1_000_000 + " ms");
-        } else if (event instanceof Event.SeedFailed failed) {
-            return Optional.of("a join failed: " + failed.failure());
-        } else if (event instanceof Event.LeaveCompleted) {
-            return Optional.of("it has said goodbye");
-        }
-        return Optional.empty();
+        return switch (event) {
+            case Event.MemberSuspected suspected -> Optional.of(suspected.member().name() + " is suspected by " + suspected.accuser());
+            case Event.MemberFailed failed -> Optional.of(failed.member().name() + " has failed, says " + failed.accuser());
+            case Event.MemberEvent about -> {
+                String what = switch (about.getClass().getSimpleName()) {
+                    case "MemberJoined" -> "has joined";
+                    case "MemberUpdated" -> "has other metadata";
+                    case "MemberRefuted" -> "has refuted";
+                    case "MemberDamped" -> "is damped: it has failed too often";
+                    case "MemberLeaving" -> "is leaving";
+                    case "MemberLeft" -> "has left";
+                    case "MemberReaped" -> "is forgotten";
+                    default -> about.getClass().getSimpleName();
+                };
+                yield Optional.of(about.member().name() + " " + what);
+}
+            case Event.LocalPause pause -> Optional.of("it was away for " + pause.nanos() / 1_000_000 + " ms");
+            case Event.SeedFailed failed -> Optional.of("a join failed: " + failed.failure());
+            case Event.LeaveCompleted _ -> Optional.of("it has said goodbye");
+            default -> Optional.empty();
+        };
     }
 }

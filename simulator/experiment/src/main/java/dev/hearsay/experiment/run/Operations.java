@@ -104,7 +104,7 @@ final class Operations {
                 .ifPresent(asked -> {
                     for (int member : members.stream().toArray()) {
                         if (!cluster.node(member).isUp()) {
-                            var unused = asked.cluster()
+                            var _ = asked.cluster()
                                     .forceLeave(cluster.node(member).name(), false);
                         }
                     }

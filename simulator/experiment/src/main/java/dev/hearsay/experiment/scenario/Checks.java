@@ -160,17 +160,17 @@ final class Checks {
     private boolean turns(Fault fault, List<Turn> turns) {
         MemberSelector who;
         boolean up = false;
-        if (fault.action() instanceof Fault.Crash crash) {
-            who = crash.who();
-        } else if (fault.action() instanceof Fault.PowerOff off) {
-            who = off.who();
-        } else if (fault.action() instanceof Fault.Leave leave) {
-            who = leave.who();
-        } else if (fault.action() instanceof Fault.Restart restart) {
-            who = restart.who();
-            up = true;
-        } else {
-            return true;
+        switch (fault.action()) {
+            case Fault.Crash crash -> who = crash.who();
+            case Fault.PowerOff off -> who = off.who();
+            case Fault.Leave leave -> who = leave.who();
+            case Fault.Restart restart -> {
+                who = restart.who();
+                up = true;
+            }
+            default -> {
+                return true;
+            }
         }
         if (who.isRandom()) {
             return false;

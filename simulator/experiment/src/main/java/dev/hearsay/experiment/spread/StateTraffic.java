@@ -87,25 +87,29 @@ public final class StateTraffic implements Simulation.Listener, Codec {
     }
 
     private void count(StateFrame frame, long bytes) {
-        if (frame instanceof StateFrame.Summary) {
-            sums += bytes;
-        } else if (frame instanceof StateFrame.Cells || frame instanceof StateFrame.MoreCells) {
-            cells += bytes;
-        } else if (frame instanceof StateFrame.Want want) {
-            wanted += want.hashes().size();
-            wants += bytes;
-        } else if (frame instanceof StateFrame.News news) {
-            int named = news.announced().size() + news.large().size();
-            long naming = news.entries().isEmpty() ? bytes : (long) named * HASH;
-            announced += named;
-            copies += news.entries().size();
-            announcements += naming;
-            payload += bytes - naming;
-        } else {
-            copies += frame instanceof StateFrame.Chunk chunk
-                    ? chunk.entries().size()
-                    : frame instanceof StateFrame.Offer offer ? offer.entries().size() : 0;
-            payload += bytes;
+        switch (frame) {
+            case StateFrame.Summary _ -> sums += bytes;
+            case StateFrame.Cells _, StateFrame.MoreCells _ -> cells += bytes;
+            case StateFrame.Want want -> {
+                wanted += want.hashes().size();
+                wants += bytes;
+            }
+            case StateFrame.News news -> {
+                int named = news.announced().size() + news.large().size();
+                long naming = news.entries().isEmpty() ? bytes : (long) named * HASH;
+                announced += named;
+                copies += news.entries().size();
+                announcements += naming;
+                payload += bytes - naming;
+            }
+            default -> {
+                copies += frame instanceof StateFrame.Chunk chunk
+                        ? chunk.entries().size()
+                        : frame instanceof StateFrame.Offer offer
+                                ? offer.entries().size()
+                                : 0;
+                payload += bytes;
+            }
         }
     }
 }

@@ -304,7 +304,7 @@ final class Application {
     /** Writes one batch after the other, until a write fails or the process ends. */
     private static void writeAtFullSpeed(Supplier<CompletableFuture<Void>> batch, int batches) {
         if (batches > 0) {
-            var unused = batch.get().thenRun(() -> writeAtFullSpeed(batch, batches - 1));
+            var _ = batch.get().thenRun(() -> writeAtFullSpeed(batch, batches - 1));
         }
     }
 
@@ -377,7 +377,7 @@ final class Application {
             ledger.onDisruption(machine, "the cache was cleared");
         }
         cacheHasHit = hit;
-        var unused = rows.get(CONSTANT_ROW, row -> 0L);
+        var _ = rows.get(CONSTANT_ROW, row -> 0L);
         int article = 1 + ledger.nextId() % ARTICLES;
         if (database.raisePrice(article)) {
             rows.invalidate(article);

@@ -86,7 +86,7 @@ final class Auctions {
     private CompletionStage<Long> bidAsync(Lot lot, long id) {
         begin(lot, id);
         CompletableFuture<Void> sent = new CompletableFuture<>();
-        var unused = world.clusters()
+        var _ = world.clusters()
                 .scheduler(machine)
                 .schedule(() -> sent.complete(null), ASYNC_WRITE_MILLIS, TimeUnit.MILLISECONDS);
         return sent.thenApply(done -> {

@@ -118,7 +118,7 @@ final class Database {
         }
         long price = price(article);
         CompletableFuture<Long> answer = new CompletableFuture<>();
-        var unused = scheduler.schedule(
+        var _ = scheduler.schedule(
                 () -> isAvailable() ? answer.complete(price) : answer.completeExceptionally(unavailable()),
                 isAvailable() ? 2 : stall().toMillis(),
                 TimeUnit.MILLISECONDS);

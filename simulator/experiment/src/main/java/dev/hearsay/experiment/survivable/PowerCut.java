@@ -44,7 +44,7 @@ final class PowerCut {
         machines.subList(0, withoutFile).forEach(machine -> clusters.restoreStore(machine, StoreCopy.EMPTY));
         for (int machine : machines) {
             boot(machine);
-            var unused = clusters.cluster(machine).ready().thenRun(() -> {
+            var _ = clusters.cluster(machine).ready().thenRun(() -> {
                 if (map(machine).get(KEY) == null) {
                     world.ledger().fail(machine, "the replica is ready without the data after a power cut");
                 }

@@ -181,7 +181,7 @@ public final class SurvivableRun {
                             && powerless.stream().anyMatch(each.detail()::contains))) {
                 note(machine, "forces the member without power to leave");
                 powerless.forEach(name -> {
-                    var unused = cluster.forceLeave(name, false);
+                    var _ = cluster.forceLeave(name, false);
                 });
                 clusters.run(CALLS_END);
                 return;
@@ -320,7 +320,7 @@ public final class SurvivableRun {
     }
 
     private void supervise(int machine, Application application, Supplier<CompletableFuture<?>> lastWork) {
-        var unused = clusters.terminate(machine, Duration.ofMillis(Script.GRACE), lastWork)
+        var _ = clusters.terminate(machine, Duration.ofMillis(Script.GRACE), lastWork)
                 .thenAccept(inTime -> {
                     if (running.remove(machine, application)) {
                         note(machine, "has ended");

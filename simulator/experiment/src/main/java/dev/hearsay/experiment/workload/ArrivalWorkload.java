@@ -69,7 +69,7 @@ public final class ArrivalWorkload implements WorkloadType {
                     .filter(each -> stage.isSeed(each.machine()) && !hasWrongKey(each))
                     .toList();
             for (int i = 0; i < keys; i++) {
-                var unused = map(process).put(String.valueOf(written++), "");
+                var _ = map(process).put(String.valueOf(written++), "");
             }
             process.cluster().lifecycle().watch(phase -> {
                 if (phase == Lifecycle.Phase.READY) {

@@ -34,7 +34,7 @@ final class CooldownChecks {
             Duration began = stage.now();
             Runnable askAll = () ->
                     stage.active().stream().filter(other -> !isStray(other)).forEach(other -> ask(other, job, began));
-            var unused = process.cluster().cooldowns().start(job, LIFETIME).thenRun(() -> {
+            var _ = process.cluster().cooldowns().start(job, LIFETIME).thenRun(() -> {
                 stage.after(Duration.ZERO, askAll);
                 stage.after(Duration.ofMillis(stage.dice().spread(10, 10_000)), askAll);
             });
@@ -43,7 +43,7 @@ final class CooldownChecks {
 
     private void ask(Instance process, String job, Duration began) {
         // On the stage, because a future would swallow the violation.
-        var unused = process.cluster()
+        var _ = process.cluster()
                 .cooldowns()
                 .isActive(job)
                 .thenAccept(active -> stage.after(Duration.ZERO, () -> {

@@ -117,8 +117,7 @@ public final class CountersWorkload implements WorkloadType {
                 }
             });
             // A ready process continues the shares of an earlier one.
-            var unused =
-                    process.cluster().ready().thenRun(() -> process.scheduler().execute(() -> add(process, pick())));
+            var _ = process.cluster().ready().thenRun(() -> process.scheduler().execute(() -> add(process, pick())));
         }
 
         private Counter pick() {
@@ -153,7 +152,7 @@ public final class CountersWorkload implements WorkloadType {
                 return;
             }
             long bit = 1L << counter.additions++;
-            var unused = shared(process, counter)
+            var _ = shared(process, counter)
                     .add(counter.sign * bit)
                     .thenRun(() -> process.scheduler().execute(() -> {
                         Reader reader = counter.reader(process);
@@ -166,7 +165,7 @@ public final class CountersWorkload implements WorkloadType {
             long seen = observe(process, counter);
             counter.clearable |= seen;
             counter.reader(process).clearedAt = stage.now();
-            var unused = shared(process, counter)
+            var _ = shared(process, counter)
                     .clear()
                     .thenRun(() -> process.scheduler().execute(() -> {
                         counter.reader(process).gone |= seen;

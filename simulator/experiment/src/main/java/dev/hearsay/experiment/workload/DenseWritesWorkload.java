@@ -106,7 +106,7 @@ public final class DenseWritesWorkload implements WorkloadType {
         private void act(Instance process, DataCell cell) {
             if (stage.working() && process.isActive() && !cell.busy) {
                 boolean deletes = !model.observe(process, cell).isEmpty() && dice.chance(40);
-                var unused = client.perform(process, cell, deletes, 0);
+                var _ = client.perform(process, cell, deletes, 0);
             }
         }
 

@@ -44,7 +44,7 @@ final class KeyRequestChecks {
         int id = requests++;
         String key = "key-" + id;
         Duration sent = stage.now();
-        var unused = worker.partitions.request(key, TOUCH, String.valueOf(id)).whenComplete((reply, failure) -> {
+        var _ = worker.partitions.request(key, TOUCH, String.valueOf(id)).whenComplete((reply, failure) -> {
             completed.set(id);
             stage.after(Duration.ZERO, () -> onOutcome(worker, key, sent, reply, failure));
         });

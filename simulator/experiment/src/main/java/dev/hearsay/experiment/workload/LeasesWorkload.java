@@ -139,7 +139,7 @@ public final class LeasesWorkload implements WorkloadType {
 
         private void competeForLease(Instance instance) {
             Duration term = instance.machine() % 2 == 0 ? settings.maxLeaseTerm() : Leases.TERM;
-            var unused = instance.cluster()
+            var _ = instance.cluster()
                     .leases()
                     .withTerm(term)
                     .hold(NAME)
@@ -150,7 +150,7 @@ public final class LeasesWorkload implements WorkloadType {
         }
 
         private void competeForClaim(Instance instance) {
-            var unused = instance.cluster()
+            var _ = instance.cluster()
                     .leases()
                     .claim(List.of(NAME))
                     .thenAccept(claim -> instance.scheduler().execute(() -> {

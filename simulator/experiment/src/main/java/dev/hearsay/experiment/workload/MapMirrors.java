@@ -9,7 +9,6 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Future;
 
 /** Has every process copy a map through a watcher, floods the watchers, and checks that each copy ends like its map. */
 final class MapMirrors {
@@ -53,8 +52,7 @@ final class MapMirrors {
             byte[] value = ByteBuffer.allocate(i % 1_000 == 999 ? LARGE_BYTES : Integer.BYTES)
                     .putInt(i)
                     .array();
-            Future<?> unused =
-                    dice.chance(5) ? map(process).remove(key) : map(process).put(key, Bytes.adopt(value));
+            var _ = dice.chance(5) ? map(process).remove(key) : map(process).put(key, Bytes.adopt(value));
         }
     }
 

@@ -69,7 +69,7 @@ public final class MemberEventsWorkload implements WorkloadType {
         Run(Stage stage, Duration every) {
             this.stage = stage;
             Consumer<Instance> retag = instance -> {
-                var unused = instance.cluster()
+                var _ = instance.cluster()
                         .tag("changed", Long.toString(stage.now().toMillis()));
             };
             stage.work(every, retag);

@@ -41,7 +41,7 @@ final class PartitionsRun implements WorkloadRun {
         if (!pool.isBystander(instance)) {
             pool.add(new PartitionWorker(instance, stage.now(), this::partitions));
             if (settings.service()) {
-                var unused = instance.cluster().services().register(Service.of(SERVICE, 80));
+                var _ = instance.cluster().services().register(Service.of(SERVICE, 80));
             }
         }
     }
@@ -61,7 +61,7 @@ final class PartitionsRun implements WorkloadRun {
         }
         if (settings.ownExecutor()) {
             builder.executor(task -> {
-                var unused = instance.scheduler().schedule(task, EXECUTOR_MILLIS, TimeUnit.MILLISECONDS);
+                var _ = instance.scheduler().schedule(task, EXECUTOR_MILLIS, TimeUnit.MILLISECONDS);
             });
         }
         return (settings.service() ? builder.amongService(SERVICE) : builder.amongAll()).build();
@@ -77,7 +77,7 @@ final class PartitionsRun implements WorkloadRun {
         }
         worker.stoppingAt = stage.now();
         if (settings.service()) {
-            var unused = instance.cluster().services().deregister(SERVICE);
+            var _ = instance.cluster().services().deregister(SERVICE);
         }
         Runnable next = () -> {
             if (settings.closeFirst()) {
@@ -85,7 +85,7 @@ final class PartitionsRun implements WorkloadRun {
             }
             drained.complete(null);
         };
-        var unused = instance.scheduler().schedule(next, settings.service() ? 2 : 0, TimeUnit.SECONDS);
+        var _ = instance.scheduler().schedule(next, settings.service() ? 2 : 0, TimeUnit.SECONDS);
         return drained;
     }
 

@@ -131,7 +131,7 @@ public final class RegisterUpdatesWorkload implements WorkloadType {
         private void expect(
                 Instance process, Register register, int number, List<BitSet> replaced, CompletableFuture<?> write) {
             // On the scheduler, because a future would swallow what the checks throw.
-            var unused = write.thenRun(() -> process.scheduler().execute(() -> {
+            var _ = write.thenRun(() -> process.scheduler().execute(() -> {
                 register.readBy(process).set(number);
                 observe(process, register);
                 // No tombstone goes before a process has run for the grace.

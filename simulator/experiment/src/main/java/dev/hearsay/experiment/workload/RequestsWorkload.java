@@ -153,7 +153,7 @@ public final class RequestsWorkload implements WorkloadType {
             targets.add(instance);
             instance.cluster().onRequestAsync(ASK, request -> {
                 CompletableFuture<byte[]> reply = new CompletableFuture<>();
-                var unused = instance.scheduler()
+                var _ = instance.scheduler()
                         .schedule(
                                 () -> reply.complete(request.payload()),
                                 handle(instance, request, false),
@@ -178,7 +178,7 @@ public final class RequestsWorkload implements WorkloadType {
             stage.untilEnd(leaver, callIt);
             // The first calls arrive before the leave begins.
             CompletableFuture<Void> arrived = new CompletableFuture<>();
-            var unused = leaver.scheduler().schedule(() -> arrived.complete(null), 200, TimeUnit.MILLISECONDS);
+            var _ = leaver.scheduler().schedule(() -> arrived.complete(null), 200, TimeUnit.MILLISECONDS);
             return arrived;
         }
 
@@ -224,7 +224,7 @@ public final class RequestsWorkload implements WorkloadType {
             CompletableFuture<?> result = message
                     ? from.cluster().send(to, TELL, call.payload())
                     : from.cluster().request(to, ASK.withTimeout(call.timeout()), call.payload());
-            var unused = result.whenComplete(
+            var _ = result.whenComplete(
                     (reply, failure) -> stage.after(Duration.ZERO, () -> judge(call, reply, failure)));
         }
 

@@ -153,7 +153,7 @@ public final class ServicesWorkload implements WorkloadType {
                 done = services.deregister(id);
                 offers.remove(id);
             }
-            var unused = done.whenComplete((value, failure) -> {
+            var _ = done.whenComplete((value, failure) -> {
                 if (failure != null && instance.phase() == Instance.Phase.RUNNING) {
                     stage.after(Duration.ZERO, () -> {
                         throw stage.violation(instance, "a change of its services fails\n" + failure);

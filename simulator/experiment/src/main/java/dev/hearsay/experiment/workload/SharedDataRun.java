@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -86,11 +85,11 @@ final class SharedDataRun implements WorkloadRun {
         int count = Math.min(left, LARGE_BYTES / bytes);
         for (int i = 0; i < count; i++) {
             DataCell cell = add(new DataCell.MapKey(map, "k" + cells.size(), bytes), bytes);
-            Future<?> unused = client.perform(process, cell, false, 0);
+            var _ = client.perform(process, cell, false, 0);
         }
         if (count > 0) {
             Runnable next = () -> fill(process, map, bytes, left - count);
-            Future<?> unused = process.scheduler().schedule(next, 20, TimeUnit.MILLISECONDS);
+            var _ = process.scheduler().schedule(next, 20, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -144,7 +143,7 @@ final class SharedDataRun implements WorkloadRun {
         boolean counts = cell instanceof CounterShare;
         if (!cell.busy && !(counts && cell.history.size() == CounterShare.MAX_ADDITIONS)) {
             boolean deletes = !counts && !model.observe(process, cell).isEmpty() && dice.chance(60);
-            var unused = client.perform(process, cell, deletes, deletes ? 0 : ttl);
+            var _ = client.perform(process, cell, deletes, deletes ? 0 : ttl);
         }
     }
 

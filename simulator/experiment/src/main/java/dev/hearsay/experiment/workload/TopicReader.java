@@ -107,7 +107,7 @@ final class TopicReader implements TopicListener<Integer> {
         }
         advance(session, heard.sequence(), heard.sequence());
         got.set(message.number);
-        var unused = forbidsGap(message);
+        var _ = forbidsGap(message);
     }
 
     @Override

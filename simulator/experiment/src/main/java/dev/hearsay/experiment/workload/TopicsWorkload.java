@@ -192,7 +192,7 @@ public final class TopicsWorkload implements WorkloadType {
         private void publish(Instance publisher, String topic, int bytes) {
             TopicReader.Message message = ledger.add(publisher, topic, stage.now());
             awaitingFutures.add(publisher);
-            var unused = publisher
+            var _ = publisher
                     .cluster()
                     .topic(message.topic())
                     .publish(ByteBuffer.allocate(bytes).putInt(message.number()).array())

@@ -70,7 +70,7 @@ final class Application {
         int count = sim.size() == 1 ? 4096 : Cluster.MAX_REMEMBERED_EVENTS;
         for (int i = 0; i < count; i++) {
             await(cluster.event("early-" + (10_000 + i), PAYLOAD));
-            var unused = cluster.query(QueryRequest.named("early-" + (10_000 + i)));
+            var _ = cluster.query(QueryRequest.named("early-" + (10_000 + i)));
             sim.run(Duration.ofMillis(50));
         }
     }
@@ -121,12 +121,12 @@ final class Application {
         List<Subscription> subscriptions = List.of(
                 peer.onRequest(name, request -> PAYLOAD),
                 peer.onQuery(name, query -> {
-                    var unused = query.respond(PAYLOAD);
+                    var _ = query.respond(PAYLOAD);
                 }),
                 peer.topic("news").subscribe(message -> delivered.complete(null)));
         await(cluster.request(peer.self().name(), name, PAYLOAD));
         await(cluster.event(name, PAYLOAD));
-        var unused = cluster.query(QueryRequest.named(name));
+        var _ = cluster.query(QueryRequest.named(name));
         await(cluster.tag("last", name));
         sim.run(Duration.ofMillis(200));
         await(cluster.topic("news").publish(PAYLOAD));

@@ -129,7 +129,7 @@ class SteadyStateTest {
         AtomicInteger refused = new AtomicInteger();
         IntConsumer tenMinutes = round -> {
             for (int i = 0; i < 120; i++) {
-                var unused = tokens.put("token-" + (1_000_000 + round * 120 + i), new byte[1000], Duration.ofMinutes(1))
+                var _ = tokens.put("token-" + (1_000_000 + round * 120 + i), new byte[1000], Duration.ofMinutes(1))
                         .whenComplete((none, failure) -> refused.addAndGet(failure == null ? 0 : 1));
                 sim.run(Duration.ofSeconds(5));
             }

@@ -40,7 +40,7 @@ class WrongClockTest {
         List<String> heard = new ArrayList<>();
         for (int node = 0; node < 5; node++) {
             Cluster cluster = clusters.cluster(node);
-            var unused = cluster.services().register(Service.of("web", 80));
+            var _ = cluster.services().register(Service.of("web", 80));
             caches.add(ClusterCaches.builder(cluster)
                     .scheduler(clusters.scheduler(node), () -> clusters.now().toNanos())
                     .start()

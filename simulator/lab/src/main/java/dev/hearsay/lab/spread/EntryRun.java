@@ -115,20 +115,18 @@ public final class EntryRun extends SpreadRun {
         long now = now();
         out.node = node;
         out.source = source;
-        if (what instanceof StateFrame frame) {
-            state.onPacket(table.at(source).address(), frame, now, out);
-        } else if (what instanceof OnStream on) {
-            if (on.reply()) {
-                state.onReply(on.stream(), on.frame(), now, out);
-            } else {
-                state.onRequest(on.stream(), on.frame(), now, out);
+        switch (what) {
+            case StateFrame frame -> state.onPacket(table.at(source).address(), frame, now, out);
+            case OnStream on -> {
+                if (on.reply()) {
+                    state.onReply(on.stream(), on.frame(), now, out);
+                } else {
+                    state.onRequest(on.stream(), on.frame(), now, out);
+                }
             }
-        } else if (what instanceof StreamLimit limit) {
-            state.onStreamFailed(limit.stream(), StreamFailure.TIMEOUT, now, out);
-        } else if (what instanceof Timer.StateRound round) {
-            state.onRound(round, now, out);
-        } else {
-            state.onExchangeTick(now, out);
+            case StreamLimit limit -> state.onStreamFailed(limit.stream(), StreamFailure.TIMEOUT, now, out);
+            case Timer.StateRound round -> state.onRound(round, now, out);
+            default -> state.onExchangeTick(now, out);
         }
         look(node);
     }

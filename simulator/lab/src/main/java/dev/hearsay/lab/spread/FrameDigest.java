@@ -9,34 +9,33 @@ final class FrameDigest {
     private FrameDigest() {}
 
     static int of(StateFrame frame) {
-        if (frame instanceof StateFrame.News news) {
-            int bits = 1;
-            for (StateFrame.Pushed pushed : news.entries()) {
-                bits = add(add(bits, pushed.entry().hash()), pushed.hops());
-            }
-            for (long hash : news.announced()) {
-                bits = add(bits, hash);
-            }
-            return bits;
-        } else if (frame instanceof StateFrame.Want want) {
-            int bits = 2;
-            for (long hash : want.hashes()) {
-                bits = add(bits, hash);
-            }
-            return bits;
-        } else if (frame instanceof StateFrame.Summary summary) {
-            return add(add(summary.answer() ? 3 : 4, summary.sum()), summary.number());
-        } else if (frame instanceof StateFrame.MoreCells more) {
-            return add(add(5, more.number()), more.count());
-        } else if (frame instanceof StateFrame.Cells cells) {
-            return add(add(6, cells.number()), cells.count());
-        } else if (frame instanceof StateFrame.Chunk chunk) {
-            return entries(7, chunk.entries());
-        } else if (frame instanceof StateFrame.Offer offer) {
-            return entries(8, offer.entries());
-        }
+        return switch (frame) {
+            case StateFrame.News news -> {
+                int bits = 1;
+                for (StateFrame.Pushed pushed : news.entries()) {
+                    bits = add(add(bits, pushed.entry().hash()), pushed.hops());
+                }
+                for (long hash : news.announced()) {
+                    bits = add(bits, hash);
+                }
+                yield bits;
+}
+            case StateFrame.Want want -> {
+                int bits = 2;
+                for (long hash : want.hashes()) {
+                    bits = add(bits, hash);
+                }
+                yield bits;
+}
+            case StateFrame.Summary summary -> add(add(summary.answer() ? 3 : 4, summary.sum()), summary.number());
+            case StateFrame.MoreCells more -> add(add(5, more.number()), more.count());
+            case StateFrame.Cells cells -> add(add(6, cells.number()), cells.count());
+            case StateFrame.Chunk chunk -> entries(7, chunk.entries());
+            case StateFrame.Offer offer -> entries(8, offer.entries());
+            default -> 9;
+        };
         // It asks for everything, after an entry that its sender has.
-        return 9;
+
     }
 
     private static int entries(int start, List<Entry> entries) {

@@ -64,7 +64,7 @@ final class CallbackThreads {
         Worker worker = requireNonNull(running);
         long sleptIn = worker.turns;
         worker.waiting = true;
-        var unused = future.whenComplete((value, failure) -> {
+        var _ = future.whenComplete((value, failure) -> {
             if (!closed && worker.asleep && worker.turns == sleptIn) {
                 worker.wakeAfter(0);
             }
@@ -93,7 +93,7 @@ final class CallbackThreads {
             } else {
                 watchdog.begin();
                 switchTo(worker);
-                var unused = watchdog.end();
+                var _ = watchdog.end();
             }
         }
         workers.clear();

@@ -680,7 +680,7 @@ public final class SimulatedClusters implements AutoCloseable {
     /** Makes every other node join through the first, and waits until all agree and have the cluster's data. */
     public SimulatedClusters joinAll(Duration within) {
         for (int i = 1; i < clusters.size(); i++) {
-            var unused = at(i).join(name(0));
+            var _ = at(i).join(name(0));
         }
         await(
                 "a node lacks the cluster's data",

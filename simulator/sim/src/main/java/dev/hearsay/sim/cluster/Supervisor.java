@@ -38,7 +38,7 @@ final class Supervisor {
 
     private void close() {
         cluster.close();
-        var unused = cluster.closed().thenRun(() -> clusters.after(Duration.ZERO, () -> end(process.alive())));
+        var _ = cluster.closed().thenRun(() -> clusters.after(Duration.ZERO, () -> end(process.alive())));
     }
 
     private void end(boolean inTime) {

@@ -360,7 +360,7 @@ class ArrivalTest {
     @Test
     void aMemberThatAnotherStartingMemberFindsTakesNoClaim() {
         List<CompletableFuture<?>> claims = new ArrayList<>();
-        var unusedHold = life(0).hold();
+        var _ = life(0).hold();
         unusedHold = life(1).hold();
         pool.cluster(0).listen(event -> claims.add(pool.cluster(0).leases().claim(List.of("job" + claims.size()))));
         pool.await(pool.cluster(1).join("n0"), BOUND);

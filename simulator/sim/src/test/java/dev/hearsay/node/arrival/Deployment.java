@@ -78,7 +78,7 @@ final class Deployment {
         running.add(machine);
         member.lifecycle().bootstrap(mode);
         member.seeds(seeds.isEmpty() ? Seeds.of() : Seeds.of(seeds));
-        var unused = member.ready().thenRun(() -> {
+        var _ = member.ready().thenRun(() -> {
             ready.add(machine);
             empty |= written && flags(machine).get("flag") == null;
         });

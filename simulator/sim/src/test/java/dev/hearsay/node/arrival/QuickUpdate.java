@@ -105,7 +105,7 @@ final class QuickUpdate implements Simulation.Listener {
             running.add(machine);
             member.seeds(Seeds.of("pods"));
             member.gracefulLeave().drainPeriod(ofSeconds(2));
-            var unused = member.ready().thenRun(() -> {
+            var _ = member.ready().thenRun(() -> {
                 readyAt.put(sim.name(machine), sim.now());
                 sim.after(ofSeconds(1), onServing);
             });
@@ -116,7 +116,7 @@ final class QuickUpdate implements Simulation.Listener {
         Integer machine = outdated.poll();
         if (machine != null) {
             Duration began = sim.now();
-            var unused = sim.terminate(machine).thenRun(() -> {
+            var _ = sim.terminate(machine).thenRun(() -> {
                 longestShutdown = max(longestShutdown, sim.now().minus(began));
                 running.remove(machine);
             });

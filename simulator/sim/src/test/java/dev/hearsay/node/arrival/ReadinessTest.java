@@ -55,7 +55,7 @@ class ReadinessTest {
     @ValueSource(booleans = {false, true})
     void lateStatusOfARunningSeedCausesNoBootstrap(boolean singleJoin) {
         fill(0, "k");
-        var unused = singleJoin ? clusters.cluster(1).join("n0") : start(1, "n0");
+        var _ = singleJoin ? clusters.cluster(1).join("n0") : start(1, "n0");
         for (int step = 0; step < 1000 && clusters.cluster(1).members().size() < 2; step++) {
             clusters.run(Duration.ofNanos(100_000));
         }
@@ -275,7 +275,7 @@ class ReadinessTest {
     void memberJoinsOneThatIsInItsDrainPeriod() {
         fill(0, "k");
         clusters.cluster(0).gracefulLeave().drainPeriod(ofSeconds(5));
-        var unused = clusters.cluster(0).shutdown();
+        var _ = clusters.cluster(0).shutdown();
         clusters.await(() -> life(0).phase().departing(), AT_ONCE);
         life(1).bootstrap(Bootstrap.NEVER);
         assertReadyWithData(1, start(1, "n0"), AT_ONCE);

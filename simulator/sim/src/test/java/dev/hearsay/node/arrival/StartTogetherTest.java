@@ -31,7 +31,7 @@ class StartTogetherTest {
     void membersThatJoinOneSeedAtOnceListEachOtherWithoutWaitingForGossip(SimulatedClustersBuilder builder) {
         SimulatedClusters pool = builder.start();
         for (int node = 1; node < pool.size(); node++) {
-            var unused = pool.cluster(node).join("n0");
+            var _ = pool.cluster(node).join("n0");
             pool.run(ofMillis(3));
         }
         pool.run(ofMillis(20));
@@ -198,7 +198,7 @@ class StartTogetherTest {
                 .forEach(node -> clusters.after(ofMillis((node < 2 ? 8_000 : 0) + 20L * node), () -> {
                     Cluster member = clusters.restart(node);
                     member.lifecycle().bootstrap(Bootstrap.MAJORITY);
-                    var unused = member.ready()
+                    var _ = member.ready()
                             .thenRun(() -> keysWhenReady.add(
                                     member.state().map("stored", Codec.TEXT).size()));
                 }));

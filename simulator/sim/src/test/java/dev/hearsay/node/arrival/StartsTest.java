@@ -104,7 +104,7 @@ class StartsTest {
     void singleJoinCountsItsAddressesUnlessItFails() {
         SimulatedClusters clusters =
                 SimulatedClusters.of(4).bootstrapWaits().start().crash(2).crash(3);
-        var unused = clusters.cluster(0).join("n0", "n2", "n3");
+        var _ = clusters.cluster(0).join("n0", "n2", "n3");
         unused = clusters.cluster(1).join("n2", "n3");
         clusters.run(Duration.ofMinutes(10));
         assertFalse(clusters.cluster(0).ready().isDone());

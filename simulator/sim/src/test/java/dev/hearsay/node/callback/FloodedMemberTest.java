@@ -41,7 +41,7 @@ class FloodedMemberTest {
     private CompletableFuture<?> flood(int writes) {
         pool.simulation().slow(0, ofMillis(10));
         for (int i = 1; i < writes; i++) {
-            var unused = flooded.state().map("rows", Codec.TEXT).put("key", "early");
+            var _ = flooded.state().map("rows", Codec.TEXT).put("key", "early");
         }
         return flooded.state().map("rows", Codec.TEXT).put("key", "last");
     }
@@ -70,7 +70,7 @@ class FloodedMemberTest {
     @Test
     void releaseFollowsEarlierWrites() {
         Lease lease = pool.await(flooded.leases().hold("job"), ofSeconds(10));
-        var unused = flood(500);
+        var _ = flood(500);
         lease.close();
 
         pool.await(other.leases().hold("job"), ofMinutes(1));
@@ -79,7 +79,7 @@ class FloodedMemberTest {
 
     @Test
     void shutdownFollowsEarlierWrites() {
-        var unused = flood(500);
+        var _ = flood(500);
 
         assertFalse(pool.await(flooded.shutdown(), ofMinutes(1)).lostData());
         assertEquals("last", valueElsewhere());

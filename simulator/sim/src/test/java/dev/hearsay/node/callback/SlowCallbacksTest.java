@@ -127,8 +127,7 @@ class SlowCallbacksTest {
     @Test
     void refusedSleepFailsTheRunAlthoughAFutureSwallowsIt() {
         SimulatedClusters plain = SimulatedClusters.of(1).start();
-        var unused =
-                plain.cluster(0).event("a", new byte[0]).whenComplete((sent, failure) -> plain.sleep(ofSeconds(1)));
+        var _ = plain.cluster(0).event("a", new byte[0]).whenComplete((sent, failure) -> plain.sleep(ofSeconds(1)));
         assertThrows(InvariantViolation.class, () -> plain.run(ofSeconds(1)));
     }
 

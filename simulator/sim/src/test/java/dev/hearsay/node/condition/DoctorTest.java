@@ -58,7 +58,7 @@ class DoctorTest {
 
     private static void useEverything(Cluster node) {
         node.services().prefer(Prefer.ZONE);
-        var unused = node.services().register(Service.of("web", 80));
+        var _ = node.services().register(Service.of("web", 80));
         handoff(node).build();
     }
 

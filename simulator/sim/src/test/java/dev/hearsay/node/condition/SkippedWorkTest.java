@@ -72,7 +72,7 @@ class SkippedWorkTest {
             throw new IllegalStateException("the database refuses");
         });
         clusters.run(MOMENT);
-        var unused = other.topic("prices", Codec.TEXT).publish("1");
+        var _ = other.topic("prices", Codec.TEXT).publish("1");
         runIntoTheException();
         assertEquals(List.of("callback_failed"), conditions());
     }

@@ -71,7 +71,7 @@ class EntityMovesTest {
             house.start(0, settings -> settings);
             pair.run(ofSeconds(2));
             keys(8).forEach(key -> {
-                var unused = house.on(0).request(key, RAISE, 25_000L);
+                var _ = house.on(0).request(key, RAISE, 25_000L);
             });
             pair.run(ofMillis(100));
             house.start(1, settings -> settings);
@@ -129,7 +129,7 @@ class EntityMovesTest {
         house.start(0, settings -> settings);
         clusters.run(ofSeconds(2));
         keys(8).forEach(key -> {
-            var unused = house.on(0).request(key, LATER, "");
+            var _ = house.on(0).request(key, LATER, "");
         });
         clusters.run(ofMillis(100));
         house.start(1, settings -> settings);
@@ -145,7 +145,7 @@ class EntityMovesTest {
     void shutdownInterruptsASlowHandlerBeforeItsKeyMoves(SimulatedClustersBuilder builder) {
         begin(builder);
         String key = house.keyOf(1);
-        var unused = house.on(0).request(key, RAISE.withTimeout(ofSeconds(100)), 90_000L);
+        var _ = house.on(0).request(key, RAISE.withTimeout(ofSeconds(100)), 90_000L);
         clusters.run(ofMillis(100));
         clusters.await(clusters.cluster(1).leave(), ofSeconds(30));
 
@@ -158,7 +158,7 @@ class EntityMovesTest {
     void stuckHandlerDoesNotKeepItsMemberFromStopping(SimulatedClustersBuilder builder) {
         begin(builder);
         String key = house.keyOf(1);
-        var unused = house.on(0).request(key, LATER.withTimeout(ofSeconds(100)), "");
+        var _ = house.on(0).request(key, LATER.withTimeout(ofSeconds(100)), "");
         clusters.run(ofMillis(100));
         clusters.await(clusters.cluster(1).leave(), ofSeconds(30));
         clusters.await(clusters.cluster(1).shutdown(), ofSeconds(1));
@@ -206,7 +206,7 @@ class EntityMovesTest {
     @SimulatedTest(nodes = 2, seeds = 1)
     void handlerThatHangsInAShutdownIsNoLossOfData(SimulatedClustersBuilder builder) {
         begin(builder);
-        var unused = house.on(0).request(house.keyOf(1), AuctionHouse.LATER, "");
+        var _ = house.on(0).request(house.keyOf(1), AuctionHouse.LATER, "");
         clusters.run(ofSeconds(1));
 
         assertFalse(
@@ -239,7 +239,7 @@ class EntityMovesTest {
         house.duringLoad = () -> clusters.sleep(ofSeconds(3));
         CompletableFuture<Long> reply = house.on(0).request(key, ASK, neighbor);
         clusters.run(ofMillis(100));
-        var unused = clusters.terminate(1);
+        var _ = clusters.terminate(1);
         assertEquals(0, clusters.await(reply, ofSeconds(7)));
     }
 

@@ -137,7 +137,7 @@ class EntityReloadsTest {
         begin(builder);
         house.read(0, key);
         house.prices.put(key, 7L);
-        var unused = lots.request(key, CHECKED.withTimeout(ofSeconds(1)), 2000L);
+        var _ = lots.request(key, CHECKED.withTimeout(ofSeconds(1)), 2000L);
         house.clusters.run(ofSeconds(6));
         assertEquals(7, house.read(0, key));
     }

@@ -80,7 +80,7 @@ class UnreadyOwnersTest {
         var slow = house.on(1).request(KEYS.get(0), AuctionHouse.RAISE, 3_000L);
         house.clusters.run(ofMillis(100));
 
-        var unused = house.clusters.cluster(0).leave();
+        var _ = house.clusters.cluster(0).leave();
         house.clusters.run(ofSeconds(1));
 
         assertEquals(2, house.clusters.await(house.on(1).request(KEYS.get(0), AuctionHouse.RAISE, 0L), ofSeconds(5)));
@@ -127,7 +127,7 @@ class UnreadyOwnersTest {
                 .collect(Collectors.partitioningBy(key -> map.partition(key) % 8 == 0));
         isIdle.get(true).forEach(key -> house.read(0, key));
         isIdle.get(false).forEach(key -> {
-            var unused = house.on(0).request(key, AuctionHouse.LATER, "");
+            var _ = house.on(0).request(key, AuctionHouse.LATER, "");
         });
         house.clusters.run(ofMillis(100));
 
@@ -222,7 +222,7 @@ class UnreadyOwnersTest {
         for (var type : List.of(AuctionHouse.REFUSE, AuctionHouse.FAIL)) {
             assertEquals(0, checks.get());
             for (int i = 0; i < 95; i++) {
-                var unused = house.on(0).request("lot", type, "");
+                var _ = house.on(0).request("lot", type, "");
                 house.clusters.run(ofMillis(100));
             }
         }

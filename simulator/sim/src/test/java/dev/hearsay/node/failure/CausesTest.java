@@ -92,7 +92,7 @@ class CausesTest {
             "the caller writes too fast",
             scene -> {
                 for (int i = 0; i < 400; i++) {
-                    var unused = scene.caller
+                    var _ = scene.caller
                             .state()
                             .confirmedBy(0)
                             .map("flood", Codec.BYTES)
@@ -102,7 +102,7 @@ class CausesTest {
             scene -> {});
     private static final Fault STARTING = new Fault("the application is starting", scene -> {}, scene -> {
         scene.witness.onRequest("late", request -> NOTHING);
-        var unused = scene.caller
+        var _ = scene.caller
                 .services()
                 .register(Service.of("late", 80), Check.ttl(ofMinutes(9)).withId("late"));
     });

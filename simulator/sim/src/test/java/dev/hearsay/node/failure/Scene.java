@@ -65,7 +65,7 @@ final class Scene {
         entities = caller.entities(NAME);
         caller.onQuery("question", asked::add);
         clusters.run(ofSeconds(20));
-        var unused = witness.query(QueryRequest.named("question"));
+        var _ = witness.query(QueryRequest.named("question"));
         clusters.await(() -> !asked.isEmpty(), ofSeconds(5));
     }
 

@@ -94,7 +94,7 @@ class EarlyWritesTest {
     @ParameterizedTest
     @MethodSource("writes")
     void writeDuringAHoldTimesOut(Write write) {
-        var unused = newcomer.lifecycle().hold();
+        var _ = newcomer.lifecycle().hold();
         assertTimesOut(write);
     }
 

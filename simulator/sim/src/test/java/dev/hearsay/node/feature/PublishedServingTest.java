@@ -48,9 +48,9 @@ class PublishedServingTest {
             }
             if (this == STOPS_SLOWLY_WITHOUT_A_DRAIN) {
                 // A framework begins the shutdown, and takes its time.
-                var unused = member.gracefulLeave().begin(WhenLate.WAIT);
+                var _ = member.gracefulLeave().begin(WhenLate.WAIT);
             } else if (this != REFUSES_TRAFFIC) {
-                CompletableFuture<?> unused = member.leave();
+                var _ = member.leave();
             }
         }
     }
@@ -153,7 +153,7 @@ class PublishedServingTest {
         change.run();
         List<String> failures = new ArrayList<>();
         for (int i = 0; i < 1000; i++, clusters.run(ofMillis(10))) {
-            var unused = clusters.cluster(0)
+            var _ = clusters.cluster(0)
                     .request(ring.owner(key), "work", new byte[0])
                     .whenComplete((reply, failure) -> {
                         if (failure != null) {
@@ -181,11 +181,11 @@ class PublishedServingTest {
                 clusters.after(ofSeconds(7), () -> done.complete(new byte[0]));
                 return done;
             });
-            var unused = clusters.cluster(1).request("n3", "slow", new byte[0]);
+            var _ = clusters.cluster(1).request("n3", "slow", new byte[0]);
             clusters.run(NEWS);
 
             assertEquals(List.of(), failuresWhileRouting(clusters, ring, () -> {
-                var unusedStop = clusters.terminate(3);
+                var _ = clusters.terminate(3);
             }));
         }
     }

@@ -249,7 +249,7 @@ class ServingTest {
                 .onAcquireWithoutData(partition -> {})
                 .build();
         return () -> {
-            var unused = switch (call) {
+            var _ = switch (call) {
                 case ENTITY -> entities.apply("key");
                 case ENTITY_BY_SENDER -> sender.apply("key");
                 case ENTITY_THAT_IS_DECLARED_LATER -> List.of(sender.apply("key"), host(member, Keyed.ENTITIES, "lot"));
@@ -304,7 +304,7 @@ class ServingTest {
         start.openCalls();
         shards.clusters.run(ofSeconds(5));
 
-        var unused = shards.clusters.cluster(0).leave();
+        var _ = shards.clusters.cluster(0).leave();
         shards.maps.remove(0);
         shards.clusters.run(ofSeconds(4));
         start.openAll();
@@ -321,7 +321,7 @@ class ServingTest {
         shards.clusters.run(ofSeconds(5));
         assertEquals(Shards.COUNT, shards.held.get(0).size());
 
-        var unused = shards.clusters.cluster(0).leave();
+        var _ = shards.clusters.cluster(0).leave();
         shards.maps.remove(0);
         shards.clusters.run(ofSeconds(4));
         assertEquals(Set.of(), shards.held.get(1));
@@ -342,7 +342,7 @@ class ServingTest {
         });
 
         IntStream.range(0, 3).forEach(number -> {
-            var unused = clusters.cluster(2).send("n0", WHO, "message " + number);
+            var _ = clusters.cluster(2).send("n0", WHO, "message " + number);
         });
         var request = clusters.cluster(2).request("n0", WHO, "request");
         var otherStart = clusters.cluster(1).request("n0", WHO, "request");
@@ -421,7 +421,7 @@ class ServingTest {
             Gates start = beginStart(member);
             callback.register.accept(member, () -> run(member));
             clusters.run(ofMillis(100));
-            var unused = CompletableFuture.allOf(
+            var _ = CompletableFuture.allOf(
                     finished.state().map("flags", Codec.TEXT).put("surge", "on"),
                     finished.topic("news", Codec.TEXT).publish("hello"),
                     finished.services().register(Service.of("orders", 80)),

@@ -353,7 +353,7 @@ class ClusterMergesTest {
             Cluster changed = pool.restart(1);
             BootstrapWaits.DEFAULT.applyTo(changed);
             changed.seeds(Seeds.of(seeds.split(" ")));
-            var unused = ((NodeCluster<?>) changed).rejoin(List.of("n2"));
+            var _ = ((NodeCluster<?>) changed).rejoin(List.of("n2"));
             hosts.run(ofMinutes(5));
 
             String reason = changed.lifecycle().reason();
@@ -409,7 +409,7 @@ class ClusterMergesTest {
             Cluster restarted = (wiped ? hosts.stop(3).wipe(3) : hosts.stop(3)).pool.restart(3);
             restarted.lifecycle().bootstrap(Bootstrap.MAJORITY);
             restarted.seeds(Seeds.of("n1"));
-            var unused = ((NodeCluster<?>) restarted).rejoin(List.of("n2"));
+            var _ = ((NodeCluster<?>) restarted).rejoin(List.of("n2"));
             hosts.run(ofSeconds(20)).pool.heal();
             hosts.run(ofMinutes(1));
 

@@ -27,7 +27,7 @@ class ContestedNameTest {
         var own = pool.cluster(1).self().address();
         pool.run(ofSeconds(5)).restartAs(4, 1).seeds(Seeds.of("n2"));
         pool.run(ofSeconds(30)).crash(4).run(ofSeconds(15));
-        var unused = holderLeaves ? pool.terminate(1) : pool.crash(1);
+        var _ = holderLeaves ? pool.terminate(1) : pool.crash(1);
         pool.run(ofSeconds(30));
 
         for (int observer : List.of(0, 2, 3)) {

@@ -52,7 +52,7 @@ class MovedMemberTest {
     void holderThatHasAnsweredKeepsItsNameAtAMemberThatIsCutOff(SimulatedClustersBuilder builder) {
         clusters = builder.start();
         clusters.await(clusters.cluster(OBSERVER).join("n0", "n1"), PATIENCE);
-        var unused = clusters.run(ofSeconds(70)).crash(3).restartAs(3, MOVES).join("n2");
+        var _ = clusters.run(ofSeconds(70)).crash(3).restartAs(3, MOVES).join("n2");
 
         clusters.run(ofSeconds(2)).isolate(OBSERVER).run(ofSeconds(12));
 

@@ -74,7 +74,7 @@ class ClaimsTest {
     void aMemberThatIsJoiningAsksTheClusterFirst() {
         pool = SimulatedClusters.of(2).start();
         assertTrue(tryClaim(0, "a").isPresent());
-        var unused = pool.cluster(1).join("n0");
+        var _ = pool.cluster(1).join("n0");
         assertEquals(Optional.empty(), tryClaim(1, "a"));
         assertEquals(List.of("a@n0"), listed(1));
     }
@@ -153,7 +153,7 @@ class ClaimsTest {
         assertTrue(tryClaim(1, "a").isPresent());
         // The links have closed by then.
         pool.run(Duration.ofMinutes(5)).powerOff(1);
-        var unused = pool.restart(1).join("n0");
+        var _ = pool.restart(1).join("n0");
         pool.await(() -> listed(0).isEmpty() && listed(2).isEmpty(), ofSeconds(2));
     }
 
@@ -161,7 +161,7 @@ class ClaimsTest {
     void aNewMemberLearnsTheClaimsAndALeaveEndsThem() {
         pool = SimulatedClusters.of(2).start();
         Claim claim = tryClaim(0, "a").orElseThrow();
-        var unused = pool.cluster(1).join("n0");
+        var _ = pool.cluster(1).join("n0");
         pool.await(() -> listed(1).equals(List.of("a@n0")), ofSeconds(1));
         pool.await(pool.cluster(0).leave(), ofSeconds(10));
         assertFalse(claim.isHeld());

@@ -135,7 +135,7 @@ class LeaseOperationsTest {
         pool.run(ofSeconds(10)).isolate(3, 4).run(ofSeconds(60));
         assertFalse(wanted.isDone(), "a voter that counts as failed still grants");
         pool.crash(3);
-        var unused = pool.cluster(0).forceLeave("n3", false);
+        var _ = pool.cluster(0).forceLeave("n3", false);
         assertTrue(rival.isHeld());
         await(wanted);
         assertFalse(rival.isHeld());
@@ -240,7 +240,7 @@ class LeaseOperationsTest {
             await(at(2).hold("job"));
         }
         pool.pause(0).pause(1);
-        var unused = holds ? null : at(2).tryHold("job");
+        var _ = holds ? null : at(2).tryHold("job");
         pool.await(() -> conditions(2).contains("no_majority"), Duration.ofMillis(holds ? 3100 : 2100));
         pool.resume(0).resume(1).await(() -> conditions(2).isEmpty(), ofSeconds(2));
     }
@@ -276,7 +276,7 @@ class LeaseOperationsTest {
 
     private void takeInALoop(int node, boolean claims, Set<Integer> served) {
         CompletableFuture<? extends Grant> request = claims ? at(node).claim(List.of("job")) : at(node).hold("job");
-        var unused = request.thenAccept(grant -> pool.after(Duration.ofMillis(10), () -> {
+        var _ = request.thenAccept(grant -> pool.after(Duration.ofMillis(10), () -> {
             served.add(node);
             grant.close();
             takeInALoop(node, claims, served);

@@ -181,7 +181,7 @@ class StandingBackTest {
             case "refuses traffic" -> accept(READY, false);
             case "withdraws" -> offer.close();
             case "begins to leave" -> {
-                var unused = clusters.terminate(READY);
+                var _ = clusters.terminate(READY);
             }
             default -> clusters.powerOff(READY);
         }

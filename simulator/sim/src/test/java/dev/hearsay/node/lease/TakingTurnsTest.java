@@ -63,7 +63,7 @@ class TakingTurnsTest {
     }
 
     private void take(int caller, int member, boolean claim, boolean loops) {
-        var unused = lock(member, claim).thenAccept(grant -> {
+        var _ = lock(member, claim).thenAccept(grant -> {
             served.add(held ? -1 : caller);
             held = true;
             clusters.after(HOLD, () -> {
@@ -178,7 +178,7 @@ class TakingTurnsTest {
         everyMemberHoldsOnce(false);
         Grant holder = clusters.await(lock(0, false), ofSeconds(1));
         assertEquals(Optional.empty(), clusters.await(leases(4).tryHold("stock"), ofMillis(20)));
-        var unused = lock(3, false);
+        var _ = lock(3, false);
         clusters.run(ofMillis(100)).pause(3);
         holder.close();
         clusters.run(ofMillis(10));

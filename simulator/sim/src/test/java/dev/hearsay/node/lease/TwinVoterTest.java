@@ -81,7 +81,7 @@ class TwinVoterTest {
     }
 
     private void take(Cluster member, String name) {
-        var unused = member.leases()
+        var _ = member.leases()
                 .tryHold(name, ofMillis(150))
                 .thenAccept(result -> result.ifPresent(lease -> {
                     overlaps += held.stream().anyMatch(Lease::isHeld) ? 1 : 0;

@@ -87,7 +87,7 @@ class VoterRestartsTest {
 
     private Lease hold(int node) {
         Lease lease = pool.await(pool.cluster(node).leases().hold("job"), LIMIT);
-        var unused = lease.ended().thenRun(() -> note("lost"));
+        var _ = lease.ended().thenRun(() -> note("lost"));
         return lease;
     }
 

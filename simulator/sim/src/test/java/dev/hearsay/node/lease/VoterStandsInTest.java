@@ -71,7 +71,7 @@ class VoterStandsInTest {
     }
 
     private void loseFirstDial() {
-        var unused = leases(HOLDER).status();
+        var _ = leases(HOLDER).status();
         clusters.run(ofMillis(5)).dropConnections(STANDS_IN);
     }
 
@@ -93,7 +93,7 @@ class VoterStandsInTest {
         hold(HOLDER, "other").close();
         hold(EARLIER, "other").close();
         clusters.run(ofMillis(20)).partition(List.of(STANDS_IN, EARLIER), List.of(0, 1, HOLDER));
-        var unused = leases(EARLIER).hold("job");
+        var _ = leases(EARLIER).hold("job");
         clusters.run(ofMillis(20)).powerOff(EARLIER);
     }
 }

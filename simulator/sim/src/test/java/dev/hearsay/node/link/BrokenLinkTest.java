@@ -59,7 +59,7 @@ class BrokenLinkTest {
         List<String> news = new ArrayList<>();
         pool.cluster(1).topic("news", Codec.TEXT).subscribe(message -> news.add(message.payload()));
         var network = pool.run(ofSeconds(10)).simulation();
-        var unused = switch (cut) {
+        var _ = switch (cut) {
             case "one direction" -> network.cut(network.nodes(0, 1), network.nodes(1, 2));
             case "all but one member" -> network.partition(network.nodes(0, 1), network.nodes(1, 4));
             default -> network.partition(network.nodes(0, 1), network.nodes(1, 2));
@@ -152,7 +152,7 @@ class BrokenLinkTest {
             network.tcp().enable(true);
         }
         pool.run(ofMinutes(10));
-        var unused = cut.equals("no route")
+        var _ = cut.equals("no route")
                 ? network.cuts().routes(network.nodes(0, 1), network.nodes(1, 2))
                 : network.cuts().rejecting(network.nodes(0, 1), network.nodes(1, 2));
         pool.await(echo(0, 1, 1), ofMillis(50));
@@ -188,7 +188,7 @@ class BrokenLinkTest {
         int members = 40;
         start(members, 1);
         long before = linksOpened(members);
-        var unused = fault.equals("crash") ? pool.crash(0) : fault.equals("pause") ? pool.pause(0) : pool.powerOff(0);
+        var _ = fault.equals("crash") ? pool.crash(0) : fault.equals("pause") ? pool.pause(0) : pool.powerOff(0);
         for (int second = 0; second < 20; second++, pool.run(ofSeconds(1))) {
             IntStream.range(1, members).forEach(member -> echo(member, 0, 1).isDone());
         }
@@ -224,7 +224,7 @@ class BrokenLinkTest {
         if (cut.equals("open link")) {
             pool.await(echo(0, 1, 1), ofSeconds(1));
         }
-        var unused = cut.equals("refused")
+        var _ = cut.equals("refused")
                 ? network.cuts().routes(network.nodes(0, 1), network.nodes(1, 2))
                 : pool.cutLink(0, 1);
         failure(echo(0, 1, 1), ofSeconds(11));
@@ -243,7 +243,7 @@ class BrokenLinkTest {
     @ValueSource(strings = {"crash", "pause", "short cut", "unused cut"})
     void boundNamesLeaveNoReportOfAnotherFault(String fault) {
         startWithBoundNames("012");
-        var unused = fault.equals("crash") ? pool.crash(1) : fault.equals("pause") ? pool.pause(1) : pool.cutLink(0, 1);
+        var _ = fault.equals("crash") ? pool.crash(1) : fault.equals("pause") ? pool.pause(1) : pool.cutLink(0, 1);
         echo(0, 1, 1).isDone();
         pool.run(ofSeconds(2));
         if (fault.equals("short cut")) {

@@ -19,7 +19,7 @@ class DeadConnectionTest {
             SimulatedClusters pool = SimulatedClusters.of(size).together().start();
             pool.simulation().tcp().enable(false);
             pool.cluster(1).onQuery("who", query -> {
-                var unused = query.respond(new byte[1]);
+                var _ = query.respond(new byte[1]);
             });
             assertTrue(isAnswered(pool.run(Duration.ofSeconds(5))));
             assertTrue(pool.simulation().tcp().dropConnection(1, 0));

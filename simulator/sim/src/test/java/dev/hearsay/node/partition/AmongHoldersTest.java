@@ -44,7 +44,7 @@ class AmongHoldersTest {
             shards.assertSettlesWithoutFaults(ofSeconds(5));
         }
         for (int node = 0; node < 3; node++) {
-            var unused = clusters.terminate(node);
+            var _ = clusters.terminate(node);
             shards.maps.remove(node);
             sendForASecond(clusters, sender);
             shards.assertSettlesWithoutFaults(ofSeconds(30));

@@ -44,7 +44,7 @@ class KeyRequestsTest {
                 start(shards, i / 200);
             } else if (i % 200 == 0) {
                 int leaver = i / 200 - 3;
-                var unused = clusters.cluster(leaver).leave().thenRun(clusters.cluster(leaver)::close);
+                var _ = clusters.cluster(leaver).leave().thenRun(clusters.cluster(leaver)::close);
             }
             replies.add(shards.maps.get(0).request("key-" + i, WHO, "payload " + i));
             clusters.run(ofMillis(1));

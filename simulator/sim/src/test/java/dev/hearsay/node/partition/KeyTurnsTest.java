@@ -53,7 +53,7 @@ class KeyTurnsTest {
     @Test
     void aFailedStageEndsItsTurn() {
         start(holder(0));
-        var unused = sender.request("a", HANG, "");
+        var _ = sender.request("a", HANG, "");
         CompletableFuture<String> next = sender.request("a", WHO, "");
         clusters.run(ofSeconds(1));
         assertFalse(next.isDone());
@@ -64,7 +64,7 @@ class KeyTurnsTest {
     @Test
     void aStageThatHangsBlocksOnlyItsKeyAndRaisesACondition() {
         start(holder(0));
-        var unused = sender.request("a", HANG, "");
+        var _ = sender.request("a", HANG, "");
         CompletableFuture<String> blocked = sender.request("a", WHO, "a");
         assertEquals("n0", clusters.await(sender.request("b", WHO, "b"), ofSeconds(1)));
         clusters.run(ofSeconds(25));
@@ -83,7 +83,7 @@ class KeyTurnsTest {
     @Test
     void waitingRequestsFollowThePartition() {
         Partitions first = start(holder(0));
-        var unused = sender.request("a", HANG, "");
+        var _ = sender.request("a", HANG, "");
         CompletableFuture<String> waiting = sender.request("a", WHO, "a");
         start(holder(1));
         first.close();
@@ -97,7 +97,7 @@ class KeyTurnsTest {
     @Test
     void noHandlerRunsAfterAReleaseThatGaveUpWaiting() {
         Partitions only = start(holder(0));
-        var unused = sender.request("a", HANG, "");
+        var _ = sender.request("a", HANG, "");
         unused = sender.request("a", WHO.withTimeout(ofMinutes(5)), "a");
         clusters.run(ofSeconds(1));
         only.close();

@@ -39,7 +39,7 @@ class NewcomerCostTest {
     private static void start(SimulatedClusters pool, int node, Set<Integer> held) {
         Cluster member = pool.cluster(node);
         member.seeds(Seeds.of("n0"));
-        var unused = member.ready()
+        var _ = member.ready()
                 .thenRun(() -> member.partitions()
                         .amongAll()
                         .onConflictKeepOlder()

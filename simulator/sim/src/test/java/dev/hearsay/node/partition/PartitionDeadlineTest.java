@@ -59,7 +59,7 @@ class PartitionDeadlineTest {
     void handlerWhoseCallerHasGivenUpIsInterrupted() {
         begin(settings -> settings);
         handlerTime = ofMinutes(5);
-        var unused = callLeaver(WORK);
+        var _ = callLeaver(WORK);
         assertShutdownLosesNothing();
     }
 
@@ -124,7 +124,7 @@ class PartitionDeadlineTest {
     void closeDuringAShutdownLetsTheReleasesFinish() {
         begin(settings -> settings);
         spreadReleasesOver(ofSeconds(17));
-        var unused = clusters.cluster(0).shutdown();
+        var _ = clusters.cluster(0).shutdown();
         clusters.run(ofSeconds(3));
         assertCloseLosesNothing(ofSeconds(18));
     }
@@ -186,8 +186,7 @@ class PartitionDeadlineTest {
 
     private void callUntilStopped(String key) {
         if (!stopped) {
-            var unused =
-                    maps.get(1).request(key, WORK, new byte[0]).whenComplete((reply, failure) -> callUntilStopped(key));
+            var _ = maps.get(1).request(key, WORK, new byte[0]).whenComplete((reply, failure) -> callUntilStopped(key));
         }
     }
 

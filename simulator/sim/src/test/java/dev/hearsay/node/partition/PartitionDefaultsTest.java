@@ -89,7 +89,7 @@ class PartitionDefaultsTest {
         Set<String> lost = new TreeSet<>();
         for (int i = 0; i < 1500; i++) {
             String item = "item-" + i;
-            var unused = carts.get(i % 3).request("cart-" + i % 100, ADD, item).thenRun(() -> lost.add(item));
+            var _ = carts.get(i % 3).request("cart-" + i % 100, ADD, item).thenRun(() -> lost.add(item));
             clusters.run(ofMillis(50));
         }
         clusters.run(ofMinutes(1));

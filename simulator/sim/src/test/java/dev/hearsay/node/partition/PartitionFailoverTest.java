@@ -104,7 +104,7 @@ class PartitionFailoverTest {
         Partitions paused = shards.maps.get(3);
         Set<Integer> moving = Set.copyOf(shards.held.get(1));
         shards.maps.remove(1);
-        var unused = clusters.cluster(1).leave();
+        var _ = clusters.cluster(1).leave();
         clusters.await(() -> paused.map().members().size() == 3, LONG);
         List<Integer> wanted = paused.mine().stream().filter(moving::contains).toList();
         clusters.pause(3);
@@ -207,7 +207,7 @@ class PartitionFailoverTest {
     void aDetourEndsWhenTheCutHeals(SimulatedClustersBuilder builder) {
         Shards shards = new Shards(twoHoldersAndRelays(builder)).begin(2, settings -> settings.among("role", "shard"));
         SimulatedClusters clusters = shards.clusters.cutLink(0, 1);
-        var unused = clusters.cluster(1).tag("role", "spare");
+        var _ = clusters.cluster(1).tag("role", "spare");
         clusters.await(() -> shards.held.get(0).size() == Shards.COUNT, ofSeconds(14));
         clusters.heal().run(ofSeconds(12)).pause(2);
         unused = clusters.cluster(1).tag("role", "shard");
@@ -271,7 +271,7 @@ class PartitionFailoverTest {
         SimulatedClusters clusters = shards.clusters;
         clusters.await(clusters.cluster(4).join("n0"), LONG).orThrow();
         Partitions owner = shards.start(4, settings -> settings.among("role", "shard"));
-        var unused = clusters.run(Duration.ofMinutes(1)).isolate(3).cluster(4).tag("role", "shard");
+        var _ = clusters.run(Duration.ofMinutes(1)).isolate(3).cluster(4).tag("role", "shard");
         clusters.run(Duration.ofMillis(900)).heal().pause(2);
         assertTrue(owner.mine().stream().anyMatch(shards.held.get(3)::contains));
         clusters.await(() -> owner.mine().stream().noneMatch(shards.held.get(3)::contains), Duration.ofMillis(1500));

@@ -141,7 +141,7 @@ class PartitionLifecycleTest {
         }
         shards.clusters.run(ofSeconds(5));
         for (int node = 0; node < 3; node++) {
-            var unused = shards.clusters.cluster(node).tag("role", "shard");
+            var _ = shards.clusters.cluster(node).tag("role", "shard");
         }
         shards.assertSettlesWithoutFaults(ofSeconds(3));
     }
@@ -151,7 +151,7 @@ class PartitionLifecycleTest {
         Shards shards = new Shards(builder.together());
         shards.clusters.run(ofSeconds(5));
         for (int node = 0; node < 3; node++) {
-            var unused = shards.clusters.cluster(node).tag("role", "shard");
+            var _ = shards.clusters.cluster(node).tag("role", "shard");
         }
         shards.clusters.run(Duration.ofNanos(1000));
         for (int node = 0; node < 3; node++) {
@@ -174,7 +174,7 @@ class PartitionLifecycleTest {
         }
         // The third member has to relay.
         clusters.cutLink(0, 1).dropConnections(0);
-        var unused = clusters.cluster(1).tag("role", "shard");
+        var _ = clusters.cluster(1).tag("role", "shard");
         clusters.await(() -> !shards.held.get(1).isEmpty(), ofSeconds(60));
         assertEquals(List.of(), shards.faults);
     }
@@ -195,7 +195,7 @@ class PartitionLifecycleTest {
                 .findFirst()
                 .orElseThrow();
         SimulatedClusters clusters = shards.clusters.delayTasks(1, ofSeconds(3));
-        var unused = heir.request(key, "work", new byte[0]);
+        var _ = heir.request(key, "work", new byte[0]);
         clusters.run(ofSeconds(1)).await(clusters.cluster(0).leave(), LONG);
         clusters.await(() -> !heldAtRequests.isEmpty(), LONG);
         assertEquals(List.of(COUNT), heldAtRequests);

@@ -61,7 +61,7 @@ class PartitionLoadTest {
         List<String> inherited = keysOf("n1");
         clusters.crash(1).run(ofSeconds(1));
         clusters.await(request(inherited.get(0)), ofMillis(450));
-        var unused = inherited.stream().map(this::request).toList();
+        var _ = inherited.stream().map(this::request).toList();
         staying.forEach(key -> clusters.await(request(key), ofMillis(450)));
         assertEquals(1, mostBusy);
     }
@@ -109,7 +109,7 @@ class PartitionLoadTest {
         begin(2);
         releaseMillis = 200;
         List<String> moving = keysOf("n1").subList(0, 10);
-        var unused = clusters.cluster(1).leave();
+        var _ = clusters.cluster(1).leave();
         moving.forEach(key -> clusters.await(request(key), ofMillis(1_200)));
     }
 
@@ -120,7 +120,7 @@ class PartitionLoadTest {
         assertEquals(1, figure(0, "condition_partition_backlog"));
         assertEquals(count, figure(0, "partitions_held") + figure(0, "partitions_loading"));
         assertFalse(loaded.isDone());
-        var unused = keysOf("n0").stream().map(this::request).toList();
+        var _ = keysOf("n0").stream().map(this::request).toList();
         clusters.run(ofMillis(50));
         assertTrue(figure(0, "partition_requests_waiting") > 90);
 

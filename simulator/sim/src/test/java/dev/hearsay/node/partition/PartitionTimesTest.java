@@ -116,7 +116,7 @@ class PartitionTimesTest {
 
     private void assertLeaveHandsOver(Duration within) {
         shards.maps.remove(1);
-        var unused = pool.cluster(1).leave();
+        var _ = pool.cluster(1).leave();
         shards.assertSettlesWithoutFaults(within);
     }
 

@@ -58,7 +58,7 @@ class PartitionsTest {
                 default -> {
                     clusters.crash(node).run(time).restart(node);
                     start(node);
-                    var unused = clusters.cluster(node).join("n" + (node + 1) % 5, "n" + (node + 3) % 5);
+                    var _ = clusters.cluster(node).join("n" + (node + 1) % 5, "n" + (node + 3) % 5);
                 }
             }
             clusters.run(Duration.ofMillis(random.nextInt(3000)));

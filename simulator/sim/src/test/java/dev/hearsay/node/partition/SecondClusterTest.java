@@ -126,7 +126,7 @@ class SecondClusterTest {
                         return state;
                     });
             if (setup == Setup.AMONG_SERVICE) {
-                var unused = cluster.services().register(Service.of("shop", 80));
+                var _ = cluster.services().register(Service.of("shop", 80));
                 builder.amongService("shop");
             } else if (setup == Setup.MERGING) {
                 builder.onConflict((older, newer) -> new byte[older.length + newer.length]);

@@ -31,7 +31,7 @@ class PresenceTest {
     void memberThatShutsDownIsStoppingAndThenEnded() {
         assertEquals(Presence.RUNNING, presence.of("n1"));
         clusters.cluster(1).gracefulLeave().drainPeriod(ofSeconds(5));
-        var unused = clusters.cluster(1).shutdown();
+        var _ = clusters.cluster(1).shutdown();
 
         clusters.run(ofSeconds(2));
         assertEquals(Presence.STOPPING, presence.of("n1"));

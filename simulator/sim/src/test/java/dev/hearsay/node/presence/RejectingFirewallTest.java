@@ -48,7 +48,7 @@ class RejectingFirewallTest {
         reject(some, end);
         for (int step = 0; step < 100; step++, pool.run(ofMillis(200))) {
             for (int other = some; other < end; other++) {
-                var unused = pool.cluster(0).pool().isGone(pool.name(other));
+                var _ = pool.cluster(0).pool().isGone(pool.name(other));
             }
         }
         assertEquals(List.of(), ended);

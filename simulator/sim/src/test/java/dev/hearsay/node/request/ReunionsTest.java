@@ -64,16 +64,16 @@ class ReunionsTest {
                     .start()) {
                 serve(clusters.cluster(1));
                 write(clusters, "old");
-                var unusedFault = absence.paused() ? clusters.pause(1) : clusters.isolate(1);
+                var _ = absence.paused() ? clusters.pause(1) : clusters.isolate(1);
                 awaitFailed(clusters, "n1");
                 write(clusters, "new");
                 clusters.run(ofSeconds(absence.seconds()));
-                var unusedRepair = absence.paused() ? clusters.resume(1) : clusters.heal();
+                var _ = absence.paused() ? clusters.resume(1) : clusters.heal();
 
                 clusters.await(() -> isLive(clusters, "n1"), ofSeconds(90));
                 Set<String> answers = new TreeSet<>();
                 for (int i = 0; i < 200; i++, clusters.run(ofMillis(10))) {
-                    var unused = clusters.cluster(0)
+                    var _ = clusters.cluster(0)
                             .request("n1", LIMIT, "")
                             .whenComplete(
                                     (reply, failure) -> answers.add(failure == null ? reply : failure.toString()));
@@ -93,7 +93,7 @@ class ReunionsTest {
 
         List<String> sent = IntStream.range(0, 100).mapToObj(String::valueOf).toList();
         for (String each : sent) {
-            var unused = clusters.cluster(0).send("n1", LIMIT, each);
+            var _ = clusters.cluster(0).send("n1", LIMIT, each);
             clusters.run(ofMillis(1));
         }
         clusters.run(ofSeconds(10));

@@ -103,7 +103,7 @@ class CutOffServicesTest {
         start(size, seed, 1);
         pool.isolate(0);
         pool.await(() -> !caller.allInstances("web").iterator().hasNext(), ofMinutes(1));
-        var unused = pool.cluster(0).forceLeave("n2", false);
+        var _ = pool.cluster(0).forceLeave("n2", false);
         pool.run(ofMinutes(2));
         assertEquals(List.of("n1"), found());
     }

@@ -80,7 +80,7 @@ class ServiceFactsTest {
     @Test
     void aStatusIsAnnouncedAfterAnOverrun() {
         start(config -> config.maxBacklogBytes = 1000);
-        var unused = state.fact("large", new byte[5000]);
+        var _ = state.fact("large", new byte[5000]);
         CompletableFuture<Void> report = services.report("service:web", CRITICAL, "down");
         assertInstanceOf(StateOverrun.class, failure(state.fact("next", new byte[1])));
         assertNull(failure(report));

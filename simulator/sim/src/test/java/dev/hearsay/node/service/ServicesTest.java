@@ -119,8 +119,7 @@ class ServicesTest {
     void aMemberThatLeavesOrRestartsGetsNoMoreCalls() {
         spread(at(1).register(WEB));
         spread(at(2).register(WEB));
-        var unused =
-                CompletableFuture.allOf(pool.cluster(1).leave(), pool.cluster(2).announceRestart(ofSeconds(30)));
+        var _ = CompletableFuture.allOf(pool.cluster(1).leave(), pool.cluster(2).announceRestart(ofSeconds(30)));
         pool.run(ofMillis(100));
         pool.clusters()
                 .forEach(member -> assertEquals(List.of(), member.services().instances("web"), member.toString()));

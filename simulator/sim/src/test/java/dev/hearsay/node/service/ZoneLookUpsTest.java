@@ -148,7 +148,7 @@ class ZoneLookUpsTest {
         for (int node = 0; node < pool.size(); node++) {
             at(node).prefer(scope);
             if (node % 5 < instances[node / 5]) {
-                var unused = at(node).register(Service.of("web", node + 1));
+                var _ = at(node).register(Service.of("web", node + 1));
             }
         }
         pool.run(ofSeconds(1));

@@ -130,7 +130,7 @@ class CloseTest {
     private static void assertWriteOutlastsPause(SimulatedClusters clusters, Duration pause) {
         Cluster cluster = clusters.pause(0).cluster(1);
         String value = "paid".repeat(5000);
-        var unused = cluster.state().map("orders", Codec.TEXT).put("last", value);
+        var _ = cluster.state().map("orders", Codec.TEXT).put("last", value);
 
         cluster.close();
         clusters.run(pause).resume(0);
@@ -187,7 +187,7 @@ class CloseTest {
     void aSuccessorThatStaysHungCostsTheWritesAndTheReportSaysSo(SimulatedClustersBuilder builder) {
         SimulatedClusters clusters = builder.seeds(0, 1).start().run(ofSeconds(10));
         Cluster cluster = clusters.pause(0).cluster(1);
-        var unused = cluster.state().map("orders", Codec.TEXT).put("last", "paid");
+        var _ = cluster.state().map("orders", Codec.TEXT).put("last", "paid");
 
         cluster.close();
 
@@ -211,8 +211,7 @@ class CloseTest {
     void waitingForAHungOwnerLeavesTimeForTheWrites(SimulatedClustersBuilder builder) {
         Shards shards = new Shards(builder).begin(3);
         shards.clusters.pause(1);
-        var unused =
-                shards.clusters.cluster(2).state().map("orders", Codec.TEXT).put("last", "paid");
+        var _ = shards.clusters.cluster(2).state().map("orders", Codec.TEXT).put("last", "paid");
 
         assertEquals(0, close(shards, 2, DEFAULT_TIMEOUT).unconfirmedWrites());
 

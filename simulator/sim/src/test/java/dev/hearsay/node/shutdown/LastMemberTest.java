@@ -228,7 +228,7 @@ class LastMemberTest {
     void drainingMemberDoesNotExcuseAFailedHandoff() {
         pool = SimulatedClusters.of(2).seed(1).seeds(0).start().run(ofSeconds(5));
         pool.cluster(0).gracefulLeave().drainPeriod(MINUTE);
-        var unused = pool.cluster(0).shutdown();
+        var _ = pool.cluster(0).shutdown();
         pool.run(ofSeconds(1)).isolate(1).cluster(1).gracefulLeave().timeout(ofSeconds(2));
 
         assertTrue(reportsLoss(0, 1));

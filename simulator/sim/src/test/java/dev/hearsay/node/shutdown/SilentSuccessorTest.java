@@ -190,7 +190,7 @@ class SilentSuccessorTest {
         restartUnready(2);
         pool.run(ofSeconds(45));
         if (writes) {
-            var unused = orders(2).put("late", "paid");
+            var _ = orders(2).put("late", "paid");
             pool.run(ofSeconds(1));
         }
         assertEquals(writes, stop(2, ofSeconds(25)).lostData());

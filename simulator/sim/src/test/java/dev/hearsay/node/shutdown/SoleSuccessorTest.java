@@ -88,7 +88,7 @@ class SoleSuccessorTest {
     /** The values do not fit into a packet. */
     private void write(int keys) {
         for (int key = 0; key < keys; key++) {
-            var unused = leaver.state().map("orders", Codec.BYTES).put("k" + key, new byte[20_000]);
+            var _ = leaver.state().map("orders", Codec.BYTES).put("k" + key, new byte[20_000]);
         }
     }
 

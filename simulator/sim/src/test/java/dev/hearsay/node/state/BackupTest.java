@@ -271,7 +271,7 @@ class BackupTest {
         byte[] backup = backupOfKeys(20, 500);
         clusters = start(2, config -> config.maxBacklogBytes = 1);
         // The import's first batch finds this write in the backlog.
-        var unused = state(1).confirmedBy(0).counter("c").add(1);
+        var _ = state(1).confirmedBy(0).counter("c").add(1);
         assertEquals(20, restore(backup, Existing.OVERWRITE).written());
         assertTrue(Long.parseLong(state(1).stats().get("overruns")) > 0);
         clusters.await(() -> map(2).size() == 20, MINUTE);

@@ -107,7 +107,7 @@ class BulkWriteTest {
     void a_slowed_write_is_readable_and_succeeds_when_the_node_closes() {
         clusters.await(map(0).putAll(values("spends the budget ", 300, 10_000)), MINUTE);
         values("k", 300, 2000).forEach((key, value) -> {
-            var unused = map(0).put(key, value);
+            var _ = map(0).put(key, value);
         });
         CompletableFuture<Void> last = map(0).put("last", new byte[1]);
         clusters.await(() -> map(0).get("last") != null, MINUTE);
@@ -130,7 +130,7 @@ class BulkWriteTest {
     void batches_go_around_a_member_that_fails(String fault, int victim) {
         CompletableFuture<Void> load = map(0).putAll(values("k", 800, 10_000));
         clusters.await(() -> map(3).size() > 100, MINUTE);
-        var unused = fault.equals("crash") ? clusters.crash(victim) : clusters.pause(victim);
+        var _ = fault.equals("crash") ? clusters.crash(victim) : clusters.pause(victim);
         clusters.await(load, Duration.ofSeconds(4));
         assertTrue(map(3).size() > 700, map(3).size() + " keys");
         awaitKeys(800, 3 - victim, 3);
@@ -141,7 +141,7 @@ class BulkWriteTest {
     void a_fact_does_not_wait_behind_a_load() {
         CompletableFuture<Void> load = map(0).putAll(values("k", 800, 10_000));
         clusters.run(Duration.ofSeconds(1));
-        var unused = clusters.cluster(0).state().fact("version", new byte[1]);
+        var _ = clusters.cluster(0).state().fact("version", new byte[1]);
         clusters.await(
                 () -> clusters.cluster(3).state().snapshot().facts("n0").containsKey("version"), Duration.ofMillis(30));
         assertFalse(load.isDone());

@@ -113,7 +113,7 @@ class ConfirmedWritesTest {
     }
 
     private static void writeOn(State.SharedMap<String> map, String prefix, int number, Consumer<String> onCompleted) {
-        var unused = map.put(prefix + number, "v").thenRun(() -> {
+        var _ = map.put(prefix + number, "v").thenRun(() -> {
             onCompleted.accept(prefix + number);
             if (number < 50) {
                 writeOn(map, prefix, number + 1, onCompleted);
@@ -192,7 +192,7 @@ class ConfirmedWritesTest {
         pool.run(ofSeconds(5));
         await(map(at(0).confirmedByAll()).put("k", "old"));
         pool.isolate(0);
-        var unused = pool.cluster(2).join(List.of(pool.address(1)));
+        var _ = pool.cluster(2).join(List.of(pool.address(1)));
         await(at(2).caughtUp());
         pool.heal();
         assertEquals("old", map(at(2)).get("k"));
@@ -410,7 +410,7 @@ class ConfirmedWritesTest {
         await(at(1).confirmedByAll().register("r", Codec.TEXT).set("old"));
         await(map(at(1).confirmedBy(0)).putAll(keys(22)));
 
-        var unused = at(0).confirmedBy(copies).register("r", Codec.TEXT).set("n".repeat(length));
+        var _ = at(0).confirmedBy(copies).register("r", Codec.TEXT).set("n".repeat(length));
         pool.run(ofSeconds(30));
         assertEquals(List.of("old"), at(1).register("r", Codec.TEXT).values());
 

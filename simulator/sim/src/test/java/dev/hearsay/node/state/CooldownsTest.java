@@ -44,7 +44,7 @@ class CooldownsTest {
         for (int i = 0; i < times; i++) {
             State state = pool.cluster(i % 3).state();
             pool.after(ofMillis(10L * i), () -> {
-                var unused = state.confirmedBy(0).counter("hits").add(1);
+                var _ = state.confirmedBy(0).counter("hits").add(1);
             });
         }
     }

@@ -69,7 +69,7 @@ class CounterExpiryTest {
         hits(0).clear().join();
         hits(0).add(2, MINUTE).join();
         clusters.run(ofSeconds(1));
-        var unused = hits(1).add(1, ofSeconds(90));
+        var _ = hits(1).add(1, ofSeconds(90));
         clusters.run(ofSeconds(1)).heal().run(ofSeconds(30));
         assertEquals(List.of(3L), valuesDuring(ofSeconds(1)));
     }
@@ -95,7 +95,7 @@ class CounterExpiryTest {
         hits(0).add(100, MINUTE).join();
         clusters.run(ofSeconds(1)).isolate(0);
         addEveryTwentySeconds(before);
-        var unused = hits(0).add(3, MINUTE);
+        var _ = hits(0).add(3, MINUTE);
         addEveryTwentySeconds(after);
         clusters.run(ofSeconds(1)).heal().run(ofSeconds(20));
         assertEquals(List.of(total), valuesDuring(ofSeconds(5)));
@@ -106,9 +106,9 @@ class CounterExpiryTest {
         hits(0).add(100, MINUTE).join();
         clusters.run(ofSeconds(1)).isolate(0);
         addEveryTwentySeconds(1);
-        var unused = hits(0).clear();
+        var _ = hits(0).clear();
         clusters.run(ofSeconds(1));
-        var unusedAddition = hits(0).add(3, MINUTE);
+        var _ = hits(0).add(3, MINUTE);
         addEveryTwentySeconds(14);
         clusters.heal().run(ofSeconds(20));
         assertEquals(List.of(15L), valuesDuring(ofSeconds(5)));
@@ -120,7 +120,7 @@ class CounterExpiryTest {
         clusters.run(ofSeconds(1)).pause(0);
         addEveryTwentySeconds(4);
         clusters.isolate(0).resume(0);
-        var unused = hits(0).add(3, MINUTE);
+        var _ = hits(0).add(3, MINUTE);
         clusters.run(ofSeconds(1)).heal().run(ofSeconds(20));
         assertEquals(List.of(107L), valuesDuring(ofSeconds(5)));
     }
@@ -129,7 +129,7 @@ class CounterExpiryTest {
     void anAdditionAtTheStartOfASplitEndsNoCount() {
         hits(0).add(100, MINUTE).join();
         clusters.run(ofSeconds(1)).isolate(0);
-        var unused = hits(0).add(3, MINUTE);
+        var _ = hits(0).add(3, MINUTE);
         addEveryTwentySeconds(4);
         clusters.heal().run(ofSeconds(20));
         assertEquals(List.of(107L), valuesDuring(ofSeconds(5)));
@@ -148,7 +148,7 @@ class CounterExpiryTest {
         long before = writes();
         for (int i = 0; i < 3000; i++) {
             // The first member falls silent.
-            var unused = hits(i < 10 ? 0 : 1 + random.nextInt(2)).add(1, MINUTE);
+            var _ = hits(i < 10 ? 0 : 1 + random.nextInt(2)).add(1, MINUTE);
             clusters.run(ofMillis(random.nextInt(100)));
         }
         assertEquals(List.of(3000L, 0L), valuesDuring(ofSeconds(70)));

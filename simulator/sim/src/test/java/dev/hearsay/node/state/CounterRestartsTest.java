@@ -215,7 +215,7 @@ class CounterRestartsTest {
                 default -> await(sim.terminate(node));
             }
             if (!sim.simulation().node(node).isUp()) {
-                var unused = sim.restart(node).join(running(node));
+                var _ = sim.restart(node).join(running(node));
             }
             sim.run(Duration.ofMillis(random.nextInt(3000)));
             old = step == 5 ? sim.copyStore(1) : old;
@@ -291,7 +291,7 @@ class CounterRestartsTest {
             }
             for (int each = 0; each < 5; each++) {
                 if (!sim.simulation().node(each).isUp()) {
-                    var unused = sim.restart(each).join(running(each));
+                    var _ = sim.restart(each).join(running(each));
                 }
             }
             sim.run(Duration.ofMillis(random.nextInt(3000)));
@@ -330,7 +330,7 @@ class CounterRestartsTest {
     }
 
     private void join(int node) {
-        var unused = sim.restart(node).join(running(node));
+        var _ = sim.restart(node).join(running(node));
         await(sim.cluster(node).ready());
     }
 

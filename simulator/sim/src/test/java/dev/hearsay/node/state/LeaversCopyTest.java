@@ -75,7 +75,7 @@ class LeaversCopyTest {
     @ValueSource(booleans = {true, false})
     void oneSuccessorSufficesIfTheOtherIsDown(boolean refuses) {
         try (SimulatedClusters pool = afterWrites(1, false)) {
-            var unused = refuses ? pool.crash(2) : pool.powerOff(2);
+            var _ = refuses ? pool.crash(2) : pool.powerOff(2);
             assertFalse(pool.await(pool.cluster(1).shutdown(), ofSeconds(refuses ? 4 : 15))
                     .lostData());
         }

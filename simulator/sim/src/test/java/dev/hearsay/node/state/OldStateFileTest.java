@@ -183,7 +183,7 @@ class OldStateFileTest {
 
     /** The write reaches the member's file, but does not complete. */
     private static void putAlone(SimulatedClusters pool, int member, String key) {
-        var unused = keys(pool, member).put(key, "");
+        var _ = keys(pool, member).put(key, "");
         pool.await(() -> pool.hasSaved(member, "keys", key), ofSeconds(1));
     }
 

@@ -44,7 +44,7 @@ class PacketSourceTest {
         translate(i -> true);
         pool.run(ofSeconds(10));
 
-        var unused = map(0).put("k", new byte[bytes]);
+        var _ = map(0).put("k", new byte[bytes]);
         pool.run(ofMillis(300));
 
         IntStream.range(0, 4).forEach(i -> assertEquals(1, map(i).size()));

@@ -45,7 +45,7 @@ class RegisterUpdateTest {
         var register = sim.cluster(0).state().register("r", NUMBER);
         Runnable threeUpdates = () -> {
             for (int number : List.of(1, 2, 3)) {
-                var unused = register.update(values -> number);
+                var _ = register.update(values -> number);
             }
         };
 
@@ -65,11 +65,11 @@ class RegisterUpdateTest {
         var register = sim.cluster(0).state().register("r", Codec.TEXT);
         sim.await(register.set("old"), Duration.ofSeconds(1));
 
-        var unusedSet = register.set("new");
+        var _ = register.set("new");
         sim.await(register.update(values -> String.join("", values) + "+x"), Duration.ofSeconds(1));
         assertEquals(List.of("new+x"), register.values());
 
-        var unusedClear = register.clear();
+        var _ = register.clear();
         sim.await(register.update(values -> String.join("", values) + "+y"), Duration.ofSeconds(1));
         assertEquals(List.of("+y"), register.values());
     }
@@ -81,11 +81,11 @@ class RegisterUpdateTest {
             int bit = i;
             var register = sim.cluster(i % 3).state().register("seen", BITS);
             if (random.nextBoolean()) {
-                var unused = register.update(values -> with(bit, values));
+                var _ = register.update(values -> with(bit, values));
             } else {
                 var read = register.read();
                 sim.after(ofMillis(5), () -> {
-                    var unused = register.replace(read.context(), with(bit, read.values()));
+                    var _ = register.replace(read.context(), with(bit, read.values()));
                 });
             }
             sim.run(ofMillis(random.nextInt(7)));
@@ -157,7 +157,7 @@ class RegisterUpdateTest {
     @Test
     void tooManyWaitingUpdatesAreRefused() {
         for (int i = 0; i < 1 << 16; i++) {
-            var unused = number(0).update(values -> 1);
+            var _ = number(0).update(values -> 1);
         }
         assertInstanceOf(StateOverrun.class, failure(number(0).update(values -> 1)));
         sim.crash(0);
@@ -198,7 +198,7 @@ class RegisterUpdateTest {
     void memberValuesAreThoseOfLiveMembersWithExactlyThatKey() {
         var load = sim.cluster(0).state().memberValue("load", NUMBER);
         List<Map<String, Integer>> heard = new ArrayList<>();
-        var unused = load.watch(heard::add);
+        var _ = load.watch(heard::add);
         load.set(1).join();
         sim.cluster(1).state().memberValue("load", NUMBER).set(2).join();
         sim.cluster(1).state().memberValue("load-limit", NUMBER).set(9).join();

@@ -168,7 +168,7 @@ class SecondCopyTest {
         start(members(3));
         pool.powerOff(1).powerOff(2).run(ofMinutes(1));
         CompletableFuture<Void> write = map(at(0)).put("k", "v");
-        var unused = pool.cluster(0).forceLeave("n1", false);
+        var _ = pool.cluster(0).forceLeave("n1", false);
         pool.await(write, ofSeconds(1));
     }
 

@@ -62,7 +62,7 @@ class SetAliasesTest {
     void aReaderThatHasMissedManyAdditionsLooksAgain() {
         assertFalse(later.contains("e0"));
         for (int i = 0; i < 5000; i++) {
-            var unused = earlier.add("e" + i);
+            var _ = earlier.add("e" + i);
         }
         clusters.run(ofSeconds(5));
         assertTrue(later.contains("e0"));

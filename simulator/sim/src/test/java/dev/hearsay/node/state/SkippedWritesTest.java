@@ -32,7 +32,7 @@ class SkippedWritesTest {
         pool.await(pool.cluster(1).join(List.of(pool.address(0))), ofSeconds(10));
         pool.await(pool.cluster(1).ready(), ofSeconds(10));
         fill(pool, "v".repeat(8000));
-        var unused = pool.cluster(2).join(List.of(pool.address(1)));
+        var _ = pool.cluster(2).join(List.of(pool.address(1)));
         pool.run(ofSeconds(5));
         assertEquals(Phase.FETCHING, pool.cluster(2).lifecycle().phase());
         return pool;

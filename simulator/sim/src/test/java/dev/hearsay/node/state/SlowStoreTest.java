@@ -52,7 +52,7 @@ class SlowStoreTest {
     @Test
     void closeSavesTheRest() {
         clusters.delaySaves(0, ofSeconds(60));
-        var unused = map(0).put("a", "paid");
+        var _ = map(0).put("a", "paid");
         clusters.run(ofMillis(10)).cluster(0).close();
         clusters.await(clusters.cluster(0).closed(), ofSeconds(30));
         assertEquals(Set.of("a"), keysAfterRestart());
@@ -61,7 +61,7 @@ class SlowStoreTest {
     @Test
     void writesOfOtherMembersGatherBeforeTheyAreSaved() {
         clusters.joinAll(ofSeconds(5)).run(ofSeconds(5));
-        var unused = clusters.cluster(0)
+        var _ = clusters.cluster(0)
                 .state()
                 .confirmedBy(0)
                 .map("orders", Codec.TEXT)

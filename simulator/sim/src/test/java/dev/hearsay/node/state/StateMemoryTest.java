@@ -60,8 +60,8 @@ class StateMemoryTest {
         var map = pool.cluster(0).state().map("jobs", Codec.TEXT);
 
         for (int job = 0; job < 4000; job++) {
-            var unused = map.put("job-" + job, "running");
-            var unusedRemoval = map.remove("job-" + job);
+            var _ = map.put("job-" + job, "running");
+            var _ = map.remove("job-" + job);
             pool.run(Duration.ofMillis(250));
         }
 

@@ -87,7 +87,7 @@ class StoppedPublisherTest {
         List<String> heard = start(builder);
         clusters.network(Network.fixed(ofMillis(20)));
         publish("a");
-        var unused = clusters.cluster(PUBLISHER).topic("news", Codec.TEXT).publish("b");
+        var _ = clusters.cluster(PUBLISHER).topic("news", Codec.TEXT).publish("b");
         clusters.run(ofMillis(25)).crash(PUBLISHER).restart(PUBLISHER);
         List<String> successor = listen(PUBLISHER);
         publish("c");

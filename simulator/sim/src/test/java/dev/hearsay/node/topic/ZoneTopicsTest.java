@@ -182,7 +182,7 @@ class ZoneTopicsTest {
 
     private void publish(int messages) {
         for (int i = 0; i < messages; i++) {
-            var unused = pool.cluster(0)
+            var _ = pool.cluster(0)
                     .topic(topic)
                     .publish(ByteBuffer.allocate(PAYLOAD)
                             .putLong(pool.now().toNanos())

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What a kill and a power loss take with them. */
 class LostWithTheProcessTest {
     private static void end(SimulatedClusters clusters, boolean power) {
-        var unused = power ? clusters.powerOff(0) : clusters.crash(0);
+        var _ = power ? clusters.powerOff(0) : clusters.crash(0);
     }
 
     private static CompletableFuture<Void> put(SimulatedClusters clusters) {
@@ -49,7 +49,7 @@ class LostWithTheProcessTest {
                     .run(ofSeconds(1));
 
             clusters.await(put(clusters), Duration.ZERO);
-            var unused = clusters.cluster(0).request("n1", "count", new byte[0]);
+            var _ = clusters.cluster(0).request("n1", "count", new byte[0]);
             end(clusters.run(ofNanos(nanos)), power);
             clusters.run(ofSeconds(5));
 

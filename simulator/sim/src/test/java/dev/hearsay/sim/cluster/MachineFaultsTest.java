@@ -104,7 +104,7 @@ class MachineFaultsTest {
         SimulatedClusters clusters = SimulatedClusters.of(4).seeds(0).start();
         clusters.run(MINUTE).pause(0);
         for (int node = 1; node < 4; node++) {
-            var unused = map(clusters, node).put("k" + node, "v");
+            var _ = map(clusters, node).put("k" + node, "v");
         }
         clusters.run(MINUTE.multipliedBy(2)).resume(0);
         for (int i = 0; i < 20; i++) {
@@ -161,7 +161,7 @@ class MachineFaultsTest {
                 .together()
                 .start();
         String value = "x".repeat(60_000);
-        var unused = map(clusters, 0).put("k", value);
+        var _ = map(clusters, 0).put("k", value);
         Duration took = clusters.await(() -> map(clusters, 1).all().equals(Map.of("k", value)), MINUTE.multipliedBy(2));
         assertTrue(took.toSeconds() >= 15, took::toString);
     }

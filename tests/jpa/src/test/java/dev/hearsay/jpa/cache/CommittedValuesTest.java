@@ -383,7 +383,7 @@ class CommittedValuesTest {
                 (sameHandle ? cache : manager.getCache(row.cache)).put(row.id, read);
                 return read;
             };
-            var unused = switch (this) {
+            var _ = switch (this) {
                 case PLAIN -> work.getAsInt();
                 case IN_TRANSACTION -> bean(0, Transaction.class).run(work);
                 case IN_ANNOTATED_METHOD -> annotated(0).load(row.cache, -1, work);
@@ -443,7 +443,7 @@ class CommittedValuesTest {
                 return OLD;
             };
 
-            var unused = switch (between) {
+            var _ = switch (between) {
                 case "thread" -> onAnotherThread(put);
                 case "second get" -> row.isCached(0) ? 0 : put.getAsInt();
                 case "transaction" -> bean(0, Transaction.class).run(put);
@@ -620,7 +620,7 @@ class CommittedValuesTest {
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
             public void afterCommit() {
-                var unused = callback.getAsInt();
+                var _ = callback.getAsInt();
             }
         });
         return NEW;

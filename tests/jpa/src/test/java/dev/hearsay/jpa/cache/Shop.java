@@ -189,7 +189,7 @@ class Shop {
     static class Transaction {
         @TransactionalEventListener
         public void on(Committed event) {
-            var unused = event.listener().getAsInt();
+            var _ = event.listener().getAsInt();
         }
 
         @Transactional(readOnly = true)

@@ -84,7 +84,7 @@ final class GuardedProcess implements AutoCloseable {
         builder(command, 0);
         marked.ignoreRunning();
         findAll();
-        var unused = anyRuns();
+        var _ = anyRuns();
     }
 
     /** Starts the command, which may run for so long unless {@link #allow} follows. It must be at least a second. */

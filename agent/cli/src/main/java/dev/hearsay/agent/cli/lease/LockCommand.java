@@ -184,7 +184,7 @@ public final class LockCommand extends ClientCommand {
             return CANNOT_START;
         }
         DaemonThreads.start("lock", () -> followAgents(agent));
-        var unused = decided.completeOnTimeout(null, timeoutNanos, TimeUnit.NANOSECONDS);
+        var _ = decided.completeOnTimeout(null, timeoutNanos, TimeUnit.NANOSECONDS);
         // All that can be prepared is, while another may still hold the name.
         try (GuardedProcess process = new GuardedProcess(Inheritance.ofThisProcess())) {
             SIGNALS.forEach((signal, code) -> Signals.on(signal, () -> {

@@ -85,7 +85,7 @@ public final class McpCommand extends ProjectCommand {
             if (readOnlyFlag || !tools.client().isDone()) {
                 marker.close();
             } else {
-                var unused = member.board().appeared().thenRun(marker::close);
+                var _ = member.board().appeared().thenRun(marker::close);
             }
             Signals.listen(name -> ended.complete(null));
             warn(member);

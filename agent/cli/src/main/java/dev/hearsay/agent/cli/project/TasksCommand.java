@@ -338,7 +338,7 @@ public final class TasksCommand extends ProjectCommand {
     private void watch(ProjectMember member, TaskPrinter printer) throws InterruptedException {
         Semaphore changes = new Semaphore(0);
         CompletableFuture<Object> ended = untilInterrupted(member);
-        var unused = ended.whenComplete((signal, failure) -> changes.release());
+        var _ = ended.whenComplete((signal, failure) -> changes.release());
         if (out instanceof StandardOutput standard) {
             standard.whenUnread(() -> ended.complete(true));
         }

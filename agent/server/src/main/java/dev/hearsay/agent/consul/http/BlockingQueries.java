@@ -107,7 +107,7 @@ public final class BlockingQueries {
         view.held.add(answer);
         long jitter = ThreadLocalRandom.current().nextLong(waitNanos / JITTER_FRACTION + 1);
         Future<?> timeout = loop.schedule(() -> expire(view, answer), waitNanos + jitter, TimeUnit.NANOSECONDS);
-        var unused = answer.whenComplete((reply, failure) -> {
+        var _ = answer.whenComplete((reply, failure) -> {
             timeout.cancel(false);
             release(view, answer);
         });

@@ -105,7 +105,7 @@ final class IncomingRequest implements HttpConnection.Incoming {
                 ? CompletableFuture.failedFuture(refusal)
                 : server.routes.answer(
                         requireNonNull(request).withToken(requireNonNull(token)).withBody(body.toByteArray()));
-        var unused = answer.whenComplete((reply, failure) -> {
+        var _ = answer.whenComplete((reply, failure) -> {
             Reply sent = aborted ? null : failure == null ? reply : Failures.reply(failure);
             if (request != null) {
                 server.access

@@ -78,17 +78,21 @@ final class JsonParts implements Iterator<byte[]> {
     }
 
     private void write(@Nullable Object value) throws IOException {
-        if (value instanceof Map.Entry<?, ?> field) {
-            json.writeFieldName(String.valueOf(field.getKey()));
-            write(field.getValue());
-        } else if (value instanceof Map<?, ?> map) {
-            json.writeStartObject();
-            open.push(map.entrySet().iterator());
-        } else if (value instanceof Iterable<?> list && !(value instanceof JsonNode)) {
-            json.writeStartArray();
-            open.push(list.iterator());
-        } else {
-            json.writeObject(value);
+        switch (value) {
+            case Map.Entry<?, ?> field -> {
+                json.writeFieldName(String.valueOf(field.getKey()));
+                write(field.getValue());
+            }
+            case Map<?, ?> map -> {
+                json.writeStartObject();
+                open.push(map.entrySet().iterator());
+            }
+            case Iterable<?> list
+            when !(value instanceof JsonNode) -> {
+                json.writeStartArray();
+                open.push(list.iterator());
+            }
+            case null, default -> json.writeObject(value);
         }
     }
 }

@@ -157,7 +157,7 @@ public final class Routes {
     }
 
     private <T> void resume(CompletableFuture<T> pending, CompletableFuture<Reply> answer, Consumer<T> next) {
-        var unused = pending.whenCompleteAsync(
+        var _ = pending.whenCompleteAsync(
                 (value, failure) -> {
                     try {
                         if (failure != null) {

@@ -55,7 +55,7 @@ public final class KvStore {
         while (batch.size() < DELETE_BATCH && items.hasNext()) {
             batch.add(target.remove(KeyText.text(KvIndex.bytesOf(items.next()))));
         }
-        var unused = CompletableFuture.allOf(batch.toArray(CompletableFuture<?>[]::new))
+        var _ = CompletableFuture.allOf(batch.toArray(CompletableFuture<?>[]::new))
                 .whenComplete((deleted, failure) -> {
                     Throwable problem = failure == null ? unconfirmed : Causes.unwrap(failure);
                     if (items.hasNext() && (problem == null || problem instanceof UnconfirmedWriteException)) {

@@ -326,7 +326,7 @@ final class ModelRoutes {
     /** Waits for as long as the client does. A trainer that has hung up must be able to call again. */
     private static <T> T awaitTrainers(Call call, CompletableFuture<T> result) throws Problem, IOException {
         CountDownLatch ended = new CountDownLatch(1);
-        var unused = result.whenComplete((value, failure) -> ended.countDown());
+        var _ = result.whenComplete((value, failure) -> ended.countDown());
         try {
             while (!ended.await(CLIENT_CHECK_MILLIS, TimeUnit.MILLISECONDS)) {
                 call.response().checkClient();

@@ -131,7 +131,7 @@ final class QueryRoutes {
         if (outcome.isCompletedExceptionally()) {
             call.await(outcome);
         }
-        var unused = outcome.handle((result, failure) -> {
+        var _ = outcome.handle((result, failure) -> {
             if (failure == null) {
                 feed.publish("done", QueryResultBody.of(result, asked));
             } else {

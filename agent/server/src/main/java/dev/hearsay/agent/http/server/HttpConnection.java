@@ -218,13 +218,13 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
 
     /** Tells a client that has asked first to send its body. Any thread. */
     public void sendContinue() {
-        var unused = write(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+        var _ = write(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
     }
 
     /** Sends parts of an answer. The future completes when the kernel has them. Any thread. */
     public ChannelFuture write(HttpObject... parts) {
         for (int i = 0; i < parts.length - 1; i++) {
-            var unused = channel.write(parts[i]);
+            var _ = channel.write(parts[i]);
         }
         return channel.writeAndFlush(parts[parts.length - 1]);
     }
@@ -254,7 +254,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
                 sent.setSuccess();
             } else {
                 // A scheduled task lets the loop serve other connections first.
-                var unused = channel.eventLoop().schedule(() -> sendNext(rest, sent), 0, MILLISECONDS);
+                var _ = channel.eventLoop().schedule(() -> sendNext(rest, sent), 0, MILLISECONDS);
             }
         });
     }
@@ -286,10 +286,10 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
                 abortAll();
                 SslHandler tls = channel.pipeline().get(SslHandler.class);
                 if (tls != null) {
-                    var unused = tls.closeOutbound();
+                    var _ = tls.closeOutbound();
                 }
                 // Closing with unread input resets the connection, and the client could lose the answer.
-                var unused = channel instanceof DuplexChannel duplex ? duplex.shutdownOutput() : channel.close();
+                var _ = channel instanceof DuplexChannel duplex ? duplex.shutdownOutput() : channel.close();
             }
             startNext();
             throttle();
@@ -298,7 +298,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
 
     /** Closes the connection at once. Any thread. */
     public void close() {
-        var unused = channel.close();
+        var _ = channel.close();
     }
 
     /** Stops or resumes reading, as the latest request wants. */

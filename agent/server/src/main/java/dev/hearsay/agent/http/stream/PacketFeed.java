@@ -97,32 +97,22 @@ public final class PacketFeed {
     }
 
     private static String kind(Message message) {
-        if (message instanceof Message.Ping) {
-            return "ping";
-        } else if (message instanceof Message.IndirectPing) {
-            return "indirect_ping";
-        } else if (message instanceof Message.Ack) {
-            return "ack";
-        } else if (message instanceof Message.Nack) {
-            return "nack";
-        } else if (message instanceof Message.Suspect) {
-            return "suspect";
-        } else if (message instanceof Message.Alive) {
-            return "alive";
-        } else if (message instanceof Message.Dead dead) {
-            return dead.leaving() ? "left" : "failed";
-        } else if (message instanceof Message.UserEvent) {
-            return "event";
-        } else if (message instanceof Message.Query) {
-            return "query";
-        } else if (message instanceof Message.QueryAnswer) {
-            return "answer";
-        } else if (message instanceof Message.State state) {
-            return state.frame() instanceof StateFrame.News news
-                            && !news.entries().isEmpty()
-                    ? "write"
-                    : "digest";
-        }
-        return "other";
+        return switch (message) {
+            case Message.Ping _ -> "ping";
+            case Message.IndirectPing _ -> "indirect_ping";
+            case Message.Ack _ -> "ack";
+            case Message.Nack _ -> "nack";
+            case Message.Suspect _ -> "suspect";
+            case Message.Alive _ -> "alive";
+            case Message.Dead dead -> dead.leaving() ? "left" : "failed";
+            case Message.UserEvent _ -> "event";
+            case Message.Query _ -> "query";
+            case Message.QueryAnswer _ -> "answer";
+            case Message.State state -> state.frame() instanceof StateFrame.News news
+                                && !news.entries().isEmpty()
+                        ? "write"
+                        : "digest";
+            default -> "other";
+        };
     }
 }

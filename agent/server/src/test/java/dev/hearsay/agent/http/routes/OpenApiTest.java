@@ -99,7 +99,7 @@ public class OpenApiTest {
                         Duration.ofSeconds(60),
                         () -> one.members().size() == 2);
                 two.onQuery("load", query -> {
-                    var unused = query.respond(new byte[] {'7'});
+                    var _ = query.respond(new byte[] {'7'});
                 });
                 session.ask(200, "GET", "/v1/agent", "");
                 session.ask(200, "GET", "/v1/health", "");
@@ -256,7 +256,10 @@ public class OpenApiTest {
         assertFalse(document.at(pointer).isMissingNode(), pointer);
         schema.setAll((ObjectNode) document.at(pointer));
         schema.set("components", document.get("components"));
-        assertEquals(List.of(), SCHEMAS.getSchema(schema.toString()).validate(value.toString(), InputFormat.JSON), pointer + " " + value);
+        assertEquals(
+                List.of(),
+                SCHEMAS.getSchema(schema.toString()).validate(value.toString(), InputFormat.JSON),
+                pointer + " " + value);
     }
 
     private static Answer send(HttpServer server, String method, String target, String body)

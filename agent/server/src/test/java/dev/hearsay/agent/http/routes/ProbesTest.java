@@ -161,7 +161,7 @@ class ProbesTest {
                     "it turns",
                     Duration.ofSeconds(60),
                     () -> ask(server.address(), "/livez", "GET", "*/*").statusCode() == 200);
-            var unused = two.join("127.0.0.1:" + one.self().address().getPort());
+            var _ = two.join("127.0.0.1:" + one.self().address().getPort());
             assertTrue(asked.await(60, TimeUnit.SECONDS));
             try {
                 HttpResponse<String> answer = ask(server.address(), "/livez", "GET", "*/*");

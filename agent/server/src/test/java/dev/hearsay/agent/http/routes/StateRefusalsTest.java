@@ -151,7 +151,7 @@ class StateRefusalsTest {
             Answer answer = put(site, "/v1/state/maps/m/k", "v");
             for (int i = 0; i < 20 && answer.status() == 200; i++) {
                 // Another writer fills the backlog. This one waits for its answers, and would only be slowed.
-                var unused = one.state().confirmedBy(0).map("m", Codec.TEXT).put("k" + i, "v".repeat(1000));
+                var _ = one.state().confirmedBy(0).map("m", Codec.TEXT).put("k" + i, "v".repeat(1000));
                 answer = put(site, "/v1/state/maps/m/k", "v");
             }
             refused(answer, 429, "state_overrun", "");

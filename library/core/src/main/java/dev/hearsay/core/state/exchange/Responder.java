@@ -87,33 +87,39 @@ public final class Responder {
      * @param asksAgain whether the asker understands an empty chunk with more to come, as all that use links do
      */
     public boolean answer(StateFrame frame, boolean asksAgain, Consumer<StateExchange> asker, long now, Outbox out) {
-        if (frame instanceof StateFrame.Want want) {
-            List<Entry> found = table.findAll(want.hashes());
-            int all = found.size();
-            found.removeIf(entry -> asksAgain && context.spreading().entrusted().contains(entry.hash()));
-            List<Entry> first = chunk(found, now, out);
-            handoff.onFetched(now);
-            asker.accept(reply(first, first.size() < all, want.packed(), now));
-        } else if (frame instanceof StateFrame.FetchAll all) {
-            NavigableMap<EntryId, Entry> rest =
-                    all.after() == null ? table.entries() : table.entries().tailMap(all.after(), false);
-            List<Entry> chunk = chunk(rest.values(), now, out);
-            boolean more = !chunk.isEmpty()
-                    && table.entries().higherKey(chunk.get(chunk.size() - 1).id()) != null;
-            handoff.onFetched(now);
-            asker.accept(reply(chunk, more, false, now));
-        } else if (frame instanceof StateFrame.Offer offer) {
-            asker.accept(onOffer(offer.entries(), StateFrame.Pushed.OLD - 1, now, out));
-        } else if (frame instanceof StateFrame.Relayed batch) {
-            // The receipt must not wait in the uplink behind the batch.
-            asker.accept(onOffer(batch.entries(), StateFrame.Pushed.OLD, now, out));
-            context.spreading().passOn(batch, now, out);
-        } else if (frame instanceof StateFrame.MoreCells more) {
-            StateFrame.Cells cells = cells(more.number(), Math.min(more.count(), StateTable.MAX_CELLS), now);
-            asker.accept(context.sending().reply(cells, 0));
-        } else {
-            context.state().counters().count(Counter.STATE_STRANGERS);
-            return false;
+        switch (frame) {
+            case StateFrame.Want want -> {
+                List<Entry> found = table.findAll(want.hashes());
+                int all = found.size();
+                found.removeIf(
+                        entry -> asksAgain && context.spreading().entrusted().contains(entry.hash()));
+                List<Entry> first = chunk(found, now, out);
+                handoff.onFetched(now);
+                asker.accept(reply(first, first.size() < all, want.packed(), now));
+            }
+            case StateFrame.FetchAll all -> {
+                NavigableMap<EntryId, Entry> rest =
+                        all.after() == null ? table.entries() : table.entries().tailMap(all.after(), false);
+                List<Entry> chunk = chunk(rest.values(), now, out);
+                boolean more = !chunk.isEmpty()
+                        && table.entries().higherKey(chunk.get(chunk.size() - 1).id()) != null;
+                handoff.onFetched(now);
+                asker.accept(reply(chunk, more, false, now));
+            }
+            case StateFrame.Offer offer -> asker.accept(onOffer(offer.entries(), StateFrame.Pushed.OLD - 1, now, out));
+            case StateFrame.Relayed batch -> {
+                // The receipt must not wait in the uplink behind the batch.
+                asker.accept(onOffer(batch.entries(), StateFrame.Pushed.OLD, now, out));
+                context.spreading().passOn(batch, now, out);
+            }
+            case StateFrame.MoreCells more -> {
+                StateFrame.Cells cells = cells(more.number(), Math.min(more.count(), StateTable.MAX_CELLS), now);
+                asker.accept(context.sending().reply(cells, 0));
+            }
+            default -> {
+                context.state().counters().count(Counter.STATE_STRANGERS);
+                return false;
+            }
         }
         return true;
     }

@@ -318,15 +318,18 @@ public final class StateHandoff {
     public void onEnded(long stream, @Nullable StateFrame reply, long now, Outbox out) {
         List<Entry> offered = push.chunk();
         Push.Outcome outcome = push.onEnded(stream, reply);
-        if (outcome == Push.Outcome.FAILED) {
+        switch (outcome) {
             // The next tick tries again.
-            step = Step.COMPARING;
-        } else if (outcome == Push.Outcome.DECLINED) {
-            unfit.add(requireNonNull(successor).name());
-            compare(now, out);
-        } else if (outcome == Push.Outcome.TAKEN) {
-            offered.forEach(unreplicated::remove);
-            onTaken(now, out);
+case FAILED -> step = Step.COMPARING;
+            case DECLINED -> {
+                unfit.add(requireNonNull(successor).name());
+                compare(now, out);
+            }
+            case TAKEN -> {
+                offered.forEach(unreplicated::remove);
+                onTaken(now, out);
+            }
+            case UNRELATED -> {}
         }
     }
 

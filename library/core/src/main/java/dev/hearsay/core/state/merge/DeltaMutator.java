@@ -44,33 +44,32 @@ public final class DeltaMutator {
      * @throws IllegalArgumentException above a limit
      */
     public List<Entry> entries(Write write) {
-        if (write instanceof Write.MapPut put) {
-            EntryId id = id(StateKind.MAP, put.map(), put.key(), 0);
-            return List.of(value(id, put.value(), put.ttlMillis()));
-        } else if (write instanceof Write.MapRemove remove) {
-            EntryId id = id(StateKind.MAP, remove.map(), remove.key(), 0);
-            Entry known = context.table().find(id);
-            boolean needed = remove.evenIfAbsent() || (known != null && known.holds(wallMillis));
-            return needed ? List.of(end(version(id, 0, Bytes.EMPTY))) : List.of();
-        } else if (write instanceof Write.SetAdd add) {
-            return List.of(added(add));
-        } else if (write instanceof Write.SetRemove remove) {
-            return deletions(id(StateKind.SET, remove.set(), remove.element(), 0), 0);
-        } else if (write instanceof Write.CounterAdd add) {
-            return add.ttlMillis() == 0 ? counted(add) : prolonging(add);
-        } else if (write instanceof Write.RegisterSet set) {
-            EntryId id = id(StateKind.REGISTER, set.register(), Bytes.EMPTY, context.replica());
-            List<Entry> entries = deletions(id, context.replica());
-            entries.add(value(id, set.value(), set.ttlMillis()));
-            return entries;
-        } else if (write instanceof Write.RegisterReplace replace) {
-            return replaced(replace);
-        } else if (write instanceof Write.Delete delete) {
-            return deleted(delete.version());
-        } else if (write instanceof Write.Restore restore) {
-            return restored(restore);
-        }
-        return deletions(id(StateKind.REGISTER, ((Write.RegisterClear) write).register(), Bytes.EMPTY, 0), 0);
+        return switch (write) {
+            case Write.MapPut put -> {
+                EntryId id = id(StateKind.MAP, put.map(), put.key(), 0);
+                yield List.of(value(id, put.value(), put.ttlMillis()));
+}
+            case Write.MapRemove remove -> {
+                EntryId id = id(StateKind.MAP, remove.map(), remove.key(), 0);
+                Entry known = context.table().find(id);
+                boolean needed = remove.evenIfAbsent() || (known != null && known.holds(wallMillis));
+                yield needed ? List.of(end(version(id, 0, Bytes.EMPTY))) : List.of();
+}
+            case Write.SetAdd add -> List.of(added(add));
+            case Write.SetRemove remove -> deletions(id(StateKind.SET, remove.set(), remove.element(), 0), 0);
+            case Write.CounterAdd add -> add.ttlMillis() == 0 ? counted(add) : prolonging(add);
+            case Write.RegisterSet set -> {
+                EntryId id = id(StateKind.REGISTER, set.register(), Bytes.EMPTY, context.replica());
+                List<Entry> entries = deletions(id, context.replica());
+                entries.add(value(id, set.value(), set.ttlMillis()));
+                yield entries;
+}
+            case Write.RegisterReplace replace -> replaced(replace);
+            case Write.Delete delete -> deleted(delete.version());
+            case Write.Restore restore -> restored(restore);
+            case Write.RegisterClear clear -> deletions(id(StateKind.REGISTER, clear.register(), Bytes.EMPTY, 0), 0);
+case Write.Fact _ -> throw new IllegalArgumentException("a fact is written by its owner");
+        };
     }
 
     /** A value of this process that the writer has not read keeps its entry, and the new value takes the next owner number. */

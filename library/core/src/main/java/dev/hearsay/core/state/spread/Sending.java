@@ -169,15 +169,13 @@ public final class Sending {
     }
 
     private StateFrame withHeads(StateFrame frame) {
-        if (frame instanceof StateFrame.Chunk chunk) {
-            return new StateFrame.Chunk(
-                    heads.complete(chunk.entries()), chunk.more(), chunk.total(), chunk.settled(), chunk.packed());
-        } else if (frame instanceof StateFrame.Offer offer) {
-            return new StateFrame.Offer(heads.complete(offer.entries()), offer.packed());
-        } else if (frame instanceof StateFrame.Relayed batch) {
-            return new StateFrame.Relayed(heads.complete(batch.entries()), batch.route());
-        }
-        return frame;
+        return switch (frame) {
+            case StateFrame.Chunk chunk -> new StateFrame.Chunk(
+                        heads.complete(chunk.entries()), chunk.more(), chunk.total(), chunk.settled(), chunk.packed());
+            case StateFrame.Offer offer -> new StateFrame.Offer(heads.complete(offer.entries()), offer.packed());
+            case StateFrame.Relayed batch -> new StateFrame.Relayed(heads.complete(batch.entries()), batch.route());
+            default -> frame;
+        };
     }
 
     public boolean owns(long stream) {

@@ -116,12 +116,12 @@ public final class StateImport {
             if (batch == null) {
                 // Last, because only a whole import continues the backup.
                 Imported imported = new Imported(Instant.ofEpochMilli(takenMillis), written, live - written, expired);
-                var unused = target.remember(history.endedAt(takenMillis).beyond(History.of(target.entries())))
+                var _ = target.remember(history.endedAt(takenMillis).beyond(History.of(target.entries())))
                         .whenComplete((done, failure) -> result.complete(imported));
             } else if (cancelled.getAsBoolean()) {
                 fail(result, new CancellationException("it was cancelled"));
             } else {
-                var unused = target.write(batch)
+                var _ = target.write(batch)
                         .whenCompleteAsync(
                                 (count, failure) -> {
                                     if (failure == null) {

@@ -99,7 +99,7 @@ public final class NodeCooldowns implements CooldownStore, Feature {
         List<Entry> written = new ArrayList<>();
         CompletableFuture<Boolean> stored =
                 state.writer().write(() -> write(id, time.get()), (entries, core, now) -> written.addAll(entries));
-        var unused = Promises.outcome(stored).whenComplete((done, failure) -> {
+        var _ = Promises.outcome(stored).whenComplete((done, failure) -> {
             if (isNew && (failure != null || result.isCancelled())) {
                 context.loop().command(() -> written.forEach(this::takeBack));
             }
@@ -124,7 +124,7 @@ public final class NodeCooldowns implements CooldownStore, Feature {
 
     /** Deletes only that version: the next holder may have started a cooldown of its own meanwhile. */
     private void takeBack(Entry version) {
-        var unused = state.writer().write(() -> new Write.Delete(version), StateWriter::nothing);
+        var _ = state.writer().write(() -> new Write.Delete(version), StateWriter::nothing);
     }
 
     private EntryId id(String name) {

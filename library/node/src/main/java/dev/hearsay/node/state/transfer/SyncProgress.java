@@ -83,7 +83,7 @@ public final class SyncProgress {
         context.lifecycle().beginJoin();
         CompletableFuture<Void> promise = context.promises().make();
         // In a later turn: the one that brings the entries publishes them only at its end.
-        var unused = firstSync.thenRun(() -> context.loop().command(() -> {
+        var _ = firstSync.thenRun(() -> context.loop().command(() -> {
             if (context.promises().attempt(promise, (node, now, out) -> {})) {
                 context.promises().complete(promise, null);
             }

@@ -139,7 +139,7 @@ public final class Tickets {
                             .iterator(),
                     taking);
         }
-        var unused = limitWait(taking).thenRun(then);
+        var _ = limitWait(taking).thenRun(then);
     }
 
     private void takeFrom(Iterator<String> keepers, CompletableFuture<Void> done) {

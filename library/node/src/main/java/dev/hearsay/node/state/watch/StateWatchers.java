@@ -100,7 +100,7 @@ public final class StateWatchers {
                     queue.offer(news);
                 } else {
                     // It skips only versions that the listener cannot have read, which is no gap.
-                    var unused = held.add(news);
+                    var _ = held.add(news);
                 }
             }
         }
