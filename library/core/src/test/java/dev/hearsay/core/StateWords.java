@@ -14,20 +14,23 @@ final class StateWords {
 
     static String of(StateFrame frame) {
         return switch (frame) {
-            case StateFrame.News news -> "news"
+            case StateFrame.News news ->
+                "news"
                         + news.entries().stream()
                                 .map(each -> " " + of(each.entry()) + " hops " + each.hops())
                                 .collect(Collectors.joining())
                         + (news.announced().isEmpty() ? "" : " has" + hashes(news.announced()))
                         + (news.large().isEmpty() ? "" : " has large" + hashes(news.large()));
             case StateFrame.Want want -> "want" + hashes(want.hashes());
-            case StateFrame.Summary summary -> (summary.answer() ? "the same, exchange " : "exchange ") + summary.number() + ": "
-                        + summary.count() + " entries with sum" + hash(summary.sum());
+            case StateFrame.Summary summary ->
+                (summary.answer() ? "the same, exchange " : "exchange ") + summary.number() + ": " + summary.count()
+                        + " entries with sum" + hash(summary.sum());
             case StateFrame.MoreCells more -> "exchange " + more.number() + ": want " + more.count() + " cells";
-            case StateFrame.Cells cells -> "exchange " + cells.number() + ": " + cells.cells().size() + " cells of " + cells.count()
-                        + " entries";
+            case StateFrame.Cells cells ->
+                "exchange " + cells.number() + ": " + cells.cells().size() + " cells of " + cells.count() + " entries";
             case StateFrame.FetchAll all -> "want all" + (all.after() == null ? "" : " behind " + of(all.after()));
-            case StateFrame.Chunk chunk -> "chunk" + entries(chunk.entries()) + (chunk.more() ? " and more" : "") + " of " + chunk.total();
+            case StateFrame.Chunk chunk ->
+                "chunk" + entries(chunk.entries()) + (chunk.more() ? " and more" : "") + " of " + chunk.total();
             case StateFrame.Relayed batch -> "relayed" + entries(batch.entries());
             case StateFrame.Offer offer -> "offer" + entries(offer.entries());
         };

@@ -92,7 +92,8 @@ public final class MemberlistSizes implements Sizes {
     public int of(Message message) {
         return switch (message) {
             case Message.Ping ping -> ping(ping);
-            case Message.Ack ack -> ACK
+            case Message.Ack ack ->
+                ACK
                         + sequence(ack.sequence())
                         + (ack.compact() ? raw(CompactAckCodec.size(ack)) : coordinate(ack.coordinate()));
             case Message.UserEvent event -> 1 + SerfSizes.of(event);
@@ -102,8 +103,9 @@ public final class MemberlistSizes implements Sizes {
                     total += perPart() + of(part);
                 }
                 yield total;
-}
-            case Message.Alive alive -> ALIVE + member(alive.node(), alive.incarnation(), alive.address(), alive.meta());
+            }
+            case Message.Alive alive ->
+                ALIVE + member(alive.node(), alive.incarnation(), alive.address(), alive.meta());
             case Message.Suspect suspect -> accusation(suspect, suspect.accuser());
             case Message.Dead dead -> accusation(dead, dead.accuser());
             case Message.IndirectPing request -> indirectPing(request);

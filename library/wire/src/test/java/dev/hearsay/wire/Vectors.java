@@ -173,36 +173,43 @@ final class Vectors {
 
     static String text(Message message) {
         return switch (message) {
-            case Message.Compound compound -> compound.parts().stream().map(Vectors::text).collect(Collectors.joining(" ", "compound[", "]"));
-            case Message.Ping ping -> "ping"
+            case Message.Compound compound ->
+                compound.parts().stream().map(Vectors::text).collect(Collectors.joining(" ", "compound[", "]"));
+            case Message.Ping ping ->
+                "ping"
                         + source(ping.source(), ping.sourceAddress())
                                 .with("Node", ping.target())
                                 .sequence(ping.sequence());
-            case Message.IndirectPing request -> "indirectPing"
+            case Message.IndirectPing request ->
+                "indirectPing"
                         + source(request.source(), request.sourceAddress())
                                 .with("Nack", request.nack())
                                 .with("Node", request.target())
                                 .with("Target", hex(request.targetAddress().ip()))
                                 .with("Port", request.targetAddress().port())
                                 .sequence(request.sequence());
-            case Message.Ack ack -> "ack"
+            case Message.Ack ack ->
+                "ack"
                         + new Words()
                                 .with("Payload", coordinate(ack.coordinate()))
                                 .sequence(ack.sequence());
             case Message.Nack nack -> "nack" + new Words().sequence(nack.sequence());
             case Message.Suspect suspect -> "suspect" + accusation(suspect, suspect.accuser());
             case Message.Dead dead -> "dead" + accusation(dead, dead.accuser());
-            case Message.Alive alive -> "alive"
+            case Message.Alive alive ->
+                "alive"
                         + member(alive.incarnation(), alive.address(), alive.meta(), alive.versions())
                                 .with("Node", alive.node());
-            case Message.LeaveIntent leave -> "leave"
+            case Message.LeaveIntent leave ->
+                "leave"
                         + new Words()
                                 .with("LTime", leave.time())
                                 .with("Node", leave.node())
                                 .with("Prune", leave.prune());
-            case Message.JoinIntent join -> "join" + new Words().with("LTime", join.time()).with("Node", join.node());
+            case Message.JoinIntent join ->
+                "join" + new Words().with("LTime", join.time()).with("Node", join.node());
             case Message.Upper upper -> text(upper);
-default -> "";
+            default -> "";
         };
     }
 

@@ -201,7 +201,7 @@ final class LabJson {
             }
             case String text -> string(text, to);
             case Double number -> to.append(Numbers.text(number));
-case null, default -> to.append(value);
+            case null, default -> to.append(value);
         }
     }
 

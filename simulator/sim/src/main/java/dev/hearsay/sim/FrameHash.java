@@ -26,33 +26,37 @@ public final class FrameHash {
                     all.entry(pushed.entry()).number(pushed.hops());
                 }
                 yield all.hashes(news.announced()).hashes(news.large()).hash;
-}
+            }
             case StateFrame.Want want -> new FrameHash(2).hashes(want.hashes()).hash;
-            case StateFrame.Summary summary -> new FrameHash(summary.answer() ? 3 : 4)
+            case StateFrame.Summary summary ->
+                new FrameHash(summary.answer() ? 3 : 4)
                         .number(summary.number())
                         .number(summary.sum())
                         .number(summary.count())
                         .settled(summary.settled())
                         .number(summary.steadySeconds())
                         .hash;
-            case StateFrame.MoreCells more -> new FrameHash(5).number(more.number()).number(more.count()).hash;
+            case StateFrame.MoreCells more ->
+                new FrameHash(5).number(more.number()).number(more.count()).hash;
             case StateFrame.Cells cells -> {
                 FrameHash all = new FrameHash(6).number(cells.number()).number(cells.count());
                 for (StateFrame.Cell cell : cells.cells()) {
                     all.number(cell.sum()).number(cell.check()).number(cell.count());
                 }
                 yield all.settled(cells.settled()).hash;
-}
+            }
             case StateFrame.FetchAll fetch -> {
                 EntryId after = fetch.after();
                 yield after == null ? new FrameHash(7).hash : new FrameHash(8).id(after).hash;
-}
-            case StateFrame.Chunk chunk -> new FrameHash(chunk.more() ? 9 : 10)
+            }
+            case StateFrame.Chunk chunk ->
+                new FrameHash(chunk.more() ? 9 : 10)
                         .entries(chunk.entries())
                         .number(chunk.total())
                         .settled(chunk.settled())
                         .hash;
-            case StateFrame.Relayed relayed -> new FrameHash(12).entries(relayed.entries()).hashes(relayed.route()).hash;
+            case StateFrame.Relayed relayed ->
+                new FrameHash(12).entries(relayed.entries()).hashes(relayed.route()).hash;
             case StateFrame.Offer offer -> new FrameHash(11).entries(offer.entries()).hash;
         };
     }

@@ -119,11 +119,12 @@ final class StateChecker {
 
     private static List<Entry> entries(StateFrame frame) {
         return switch (frame) {
-            case StateFrame.News news -> news.entries().stream().map(StateFrame.Pushed::entry).toList();
+            case StateFrame.News news ->
+                news.entries().stream().map(StateFrame.Pushed::entry).toList();
             case StateFrame.Chunk chunk -> chunk.entries();
             case StateFrame.Relayed batch -> batch.entries();
             case StateFrame.Offer offer -> offer.entries();
-default -> List.of();
+            default -> List.of();
         };
     }
 

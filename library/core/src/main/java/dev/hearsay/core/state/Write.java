@@ -15,12 +15,11 @@ public sealed interface Write {
     default int contentBytes() {
         return switch (this) {
             case MapPut put -> put.value.length();
-            case Fact fact
-            when fact.value != null -> fact.value.length();
+            case Fact fact when fact.value != null -> fact.value.length();
             case SetAdd add -> add.element.length();
             case RegisterSet set -> set.value.length();
             case RegisterReplace replace -> replace.value.length();
-default -> 0;
+            default -> 0;
         };
     }
 

@@ -56,8 +56,7 @@ final class ReadyNames {
     CompletableFuture<List<Address>> resolve(Seed seed) {
         Seed name = seed.readyName();
         if (name != null) {
-            var _ =
-                    resolver.apply(name).whenComplete((found, failure) -> loop.execute(() -> onAnswer(name, failure)));
+            var _ = resolver.apply(name).whenComplete((found, failure) -> loop.execute(() -> onAnswer(name, failure)));
             unused = resolver.apply(new Seed(seed.text(), seed.host(), seed.port(), true))
                     .whenComplete((all, failure) -> {
                         if (failure == null) {

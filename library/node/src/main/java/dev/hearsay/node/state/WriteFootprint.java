@@ -28,8 +28,8 @@ final class WriteFootprint {
             case Write.RegisterReplace replace -> Views.collection(entries, StateKind.REGISTER, replace.register());
             case Write.RegisterClear clear -> Views.collection(entries, StateKind.REGISTER, clear.register());
             case Write.Delete delete -> find(entries, delete.version().id());
-            case Write.Fact fact -> find(
-                        entries, EntryId.first(StateKind.FACT, self), EntryId.first(StateKind.FACT, self, fact.key()));
+            case Write.Fact fact ->
+                find(entries, EntryId.first(StateKind.FACT, self), EntryId.first(StateKind.FACT, self, fact.key()));
             default -> written;
         };
     }

@@ -173,7 +173,7 @@ public final class MessageCodec {
                 case Message.UserEvent _, Message.Upper _ -> {
                     // Test events by their class, as in MemberlistSizes.
                     yield USER;
-}
+                }
                 default -> throw new IllegalArgumentException(message.getClass() + " is not a single message");
             };
         }

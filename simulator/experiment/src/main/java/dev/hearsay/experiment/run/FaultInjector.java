@@ -241,31 +241,33 @@ final class FaultInjector {
                 BitSet one = choose(partition.one(), random);
                 BitSet other = choose(partition.other(), one, random);
                 yield until -> cut(cluster.sim.cuts()::partition, one, other);
-}
+            }
             case Fault.Cut cut -> {
                 BitSet named = choose(cut.from().isRest() ? cut.to() : cut.from(), random);
                 BitSet other = choose(cut.from().isRest() ? cut.from() : cut.to(), named, random);
                 yield cut.from().isRest()
                         ? until -> cut(cluster.sim.cuts()::oneWay, other, named)
                         : until -> cut(cluster.sim.cuts()::oneWay, named, other);
-}
+            }
             case Fault.KillProxy kill -> {
                 BitSet who = choose(kill.who(), random);
                 yield until -> killProxies(who);
-}
+            }
             case Fault.CutLink link -> {
                 BitSet one = choose(link.one(), random);
                 BitSet other = choose(link.other(), one, random);
                 yield until -> cutLinks(one, other);
-}
-            case Fault.Degrade degrade -> onEach(
+            }
+            case Fault.Degrade degrade ->
+                onEach(
                         choose(degrade.who(), random),
                         Kind.LOSS,
                         "lost packets",
                         index -> cluster.sim.degrade(index, degrade.in(), degrade.out()),
                         index -> cluster.sim.degrade(index, 0, 0));
             case Fault.Slow slow -> slow(choose(slow.who(), random), slow.input());
-            case Fault.Drift drift -> onEach(
+            case Fault.Drift drift ->
+                onEach(
                         choose(drift.who(), random),
                         Kind.DRIFT,
                         "had a clock that drifted",

@@ -83,8 +83,10 @@ final class MemberStory {
     /** Describes an event in a few words; empty for routine events. */
     private static Optional<String> text(Event event) {
         return switch (event) {
-            case Event.MemberSuspected suspected -> Optional.of(suspected.member().name() + " is suspected by " + suspected.accuser());
-            case Event.MemberFailed failed -> Optional.of(failed.member().name() + " has failed, says " + failed.accuser());
+            case Event.MemberSuspected suspected ->
+                Optional.of(suspected.member().name() + " is suspected by " + suspected.accuser());
+            case Event.MemberFailed failed ->
+                Optional.of(failed.member().name() + " has failed, says " + failed.accuser());
             case Event.MemberEvent about -> {
                 String what = switch (about.getClass().getSimpleName()) {
                     case "MemberJoined" -> "has joined";
@@ -97,7 +99,7 @@ final class MemberStory {
                     default -> about.getClass().getSimpleName();
                 };
                 yield Optional.of(about.member().name() + " " + what);
-}
+            }
             case Event.LocalPause pause -> Optional.of("it was away for " + pause.nanos() / 1_000_000 + " ms");
             case Event.SeedFailed failed -> Optional.of("a join failed: " + failed.failure());
             case Event.LeaveCompleted _ -> Optional.of("it has said goodbye");

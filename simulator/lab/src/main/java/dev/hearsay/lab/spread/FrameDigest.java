@@ -19,14 +19,14 @@ final class FrameDigest {
                     bits = add(bits, hash);
                 }
                 yield bits;
-}
+            }
             case StateFrame.Want want -> {
                 int bits = 2;
                 for (long hash : want.hashes()) {
                     bits = add(bits, hash);
                 }
                 yield bits;
-}
+            }
             case StateFrame.Summary summary -> add(add(summary.answer() ? 3 : 4, summary.sum()), summary.number());
             case StateFrame.MoreCells more -> add(add(5, more.number()), more.count());
             case StateFrame.Cells cells -> add(add(6, cells.number()), cells.count());

@@ -12,10 +12,12 @@ public final class LeaseFrames {
     public String describe(byte[] body) {
         LeaseMessage message = LeaseCodec.decode(body).unmarked();
         return switch (message) {
-            case LeaseMessage.Propose m -> m.renews()
+            case LeaseMessage.Propose m ->
+                m.renews()
                         ? "RENEW " + m.name() + attempt(m.attempt())
                         : "PROPOSE " + m.name() + attempt(m.attempt()) + " with " + token(m.token());
-            case LeaseMessage.Vote m -> m.verdict()
+            case LeaseMessage.Vote m ->
+                m.verdict()
                         + attempt(m.attempt())
                         + (m.waitNanos() > 0 ? " for up to " + (m.waitNanos() / Time.SECOND + 1) + " s" : "");
             case LeaseMessage.Release m -> "RELEASE " + m.name() + attempt(m.attempt());
@@ -28,8 +30,8 @@ public final class LeaseFrames {
             case LeaseMessage.Answer m -> m.verdict() + attempt(m.attempt());
             case LeaseMessage.Held m -> "HOLDS " + m.names() + attempt(m.attempt()) + " with " + token(m.token());
             case LeaseMessage.Drop m -> "DROP" + attempt(m.attempt());
-            case LeaseMessage.Sync m -> "SYNC "
-                        + m.claims().stream().map(LeaseMessage.Held::names).toList();
+            case LeaseMessage.Sync m ->
+                "SYNC " + m.claims().stream().map(LeaseMessage.Held::names).toList();
             default -> String.valueOf(message);
         };
     }

@@ -336,18 +336,20 @@ final class StateCall {
             case StateOverrun overrun -> {
                 int seconds = (int) Math.min(3600, Math.max(1, (overrun.retryAfterMillis() + 999) / 1000));
                 yield new Problem(429, "state_overrun", message).retryAfter(seconds);
-}
+            }
             case StoreOverrun _ -> new Problem(429, "store_overrun", message).retryAfter(STORE_RETRY_SECONDS);
             case UnconfirmedWriteException _ -> new Problem(504, "not_confirmed", message);
             case NodeLeavingException _ -> new Problem(503, "shutting_down", message);
             case ServicesUnavailable _ -> new Problem(503, "unavailable", message);
             case NoSuchElementException _ -> new Problem(404, "not_found", message);
-            case IOException _ -> new Problem(
+            case IOException _ ->
+                new Problem(
                         500,
                         "not_durable",
                         "the write has taken place and spreads, but this agent could not keep it in its file: "
                                 + message);
-            case IllegalStateException _ -> cluster.closed().isDone()
+            case IllegalStateException _ ->
+                cluster.closed().isDone()
                         ? new Problem(503, "shutting_down", "the agent is shutting down" + call.outcome())
                         : new Problem(507, storageCode, message);
             default -> null;

@@ -108,10 +108,8 @@ public final class PacketFeed {
             case Message.UserEvent _ -> "event";
             case Message.Query _ -> "query";
             case Message.QueryAnswer _ -> "answer";
-            case Message.State state -> state.frame() instanceof StateFrame.News news
-                                && !news.entries().isEmpty()
-                        ? "write"
-                        : "digest";
+            case Message.State state ->
+                state.frame() instanceof StateFrame.News news && !news.entries().isEmpty() ? "write" : "digest";
             default -> "other";
         };
     }

@@ -320,7 +320,7 @@ public final class StateHandoff {
         Push.Outcome outcome = push.onEnded(stream, reply);
         switch (outcome) {
             // The next tick tries again.
-case FAILED -> step = Step.COMPARING;
+            case FAILED -> step = Step.COMPARING;
             case DECLINED -> {
                 unfit.add(requireNonNull(successor).name());
                 compare(now, out);

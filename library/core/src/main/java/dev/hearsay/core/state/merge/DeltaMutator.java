@@ -48,13 +48,13 @@ public final class DeltaMutator {
             case Write.MapPut put -> {
                 EntryId id = id(StateKind.MAP, put.map(), put.key(), 0);
                 yield List.of(value(id, put.value(), put.ttlMillis()));
-}
+            }
             case Write.MapRemove remove -> {
                 EntryId id = id(StateKind.MAP, remove.map(), remove.key(), 0);
                 Entry known = context.table().find(id);
                 boolean needed = remove.evenIfAbsent() || (known != null && known.holds(wallMillis));
                 yield needed ? List.of(end(version(id, 0, Bytes.EMPTY))) : List.of();
-}
+            }
             case Write.SetAdd add -> List.of(added(add));
             case Write.SetRemove remove -> deletions(id(StateKind.SET, remove.set(), remove.element(), 0), 0);
             case Write.CounterAdd add -> add.ttlMillis() == 0 ? counted(add) : prolonging(add);
@@ -63,12 +63,12 @@ public final class DeltaMutator {
                 List<Entry> entries = deletions(id, context.replica());
                 entries.add(value(id, set.value(), set.ttlMillis()));
                 yield entries;
-}
+            }
             case Write.RegisterReplace replace -> replaced(replace);
             case Write.Delete delete -> deleted(delete.version());
             case Write.Restore restore -> restored(restore);
             case Write.RegisterClear clear -> deletions(id(StateKind.REGISTER, clear.register(), Bytes.EMPTY, 0), 0);
-case Write.Fact _ -> throw new IllegalArgumentException("a fact is written by its owner");
+            case Write.Fact _ -> throw new IllegalArgumentException("a fact is written by its owner");
         };
     }
 

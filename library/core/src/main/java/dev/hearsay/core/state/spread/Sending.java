@@ -170,7 +170,8 @@ public final class Sending {
 
     private StateFrame withHeads(StateFrame frame) {
         return switch (frame) {
-            case StateFrame.Chunk chunk -> new StateFrame.Chunk(
+            case StateFrame.Chunk chunk ->
+                new StateFrame.Chunk(
                         heads.complete(chunk.entries()), chunk.more(), chunk.total(), chunk.settled(), chunk.packed());
             case StateFrame.Offer offer -> new StateFrame.Offer(heads.complete(offer.entries()), offer.packed());
             case StateFrame.Relayed batch -> new StateFrame.Relayed(heads.complete(batch.entries()), batch.route());
