@@ -257,7 +257,7 @@ class ToolsTest {
         String id = ann.add("a");
         var state = sim.cluster(0).state();
         var _ = state.map("hearsay.board/tasks", Codec.TEXT).put("tfuture", "{\"v\":2}");
-        unused = state.map("hearsay.board/results", Codec.TEXT).put(id + "/n9", "{\"v\":2}");
+        var _ = state.map("hearsay.board/results", Codec.TEXT).put(id + "/n9", "{\"v\":2}");
         sim.run(Duration.ofSeconds(1));
         assertEquals(
                 "1 tasks need a later release of Hearsay",

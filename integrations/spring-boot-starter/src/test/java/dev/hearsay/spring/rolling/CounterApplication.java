@@ -207,7 +207,7 @@ class CounterApplication {
             counters.cached(key % PARTITIONS);
             CompletableFuture<?> unused = cluster.topic("news", Codec.TEXT).publish("more");
             if (inFlight.tryAcquire()) {
-                unused = partitions.request("key-" + key, ADD, 1L).whenComplete((count, failure) -> {
+                var _ = partitions.request("key-" + key, ADD, 1L).whenComplete((count, failure) -> {
                     inFlight.release();
                     if (failure == null) {
                         append("answered", new byte[1]);

@@ -57,7 +57,7 @@ final class ReadyNames {
         Seed name = seed.readyName();
         if (name != null) {
             var _ = resolver.apply(name).whenComplete((found, failure) -> loop.execute(() -> onAnswer(name, failure)));
-            unused = resolver.apply(new Seed(seed.text(), seed.host(), seed.port(), true))
+            var _ = resolver.apply(new Seed(seed.text(), seed.host(), seed.port(), true))
                     .whenComplete((all, failure) -> {
                         if (failure == null) {
                             loop.execute(() -> onCompleteList.accept(seed.text(), all));

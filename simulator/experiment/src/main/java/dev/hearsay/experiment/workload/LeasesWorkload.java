@@ -173,7 +173,7 @@ public final class LeasesWorkload implements WorkloadType {
                 }
             };
             long millis = stage.dice().spread(1, Math.max(1, settings.hold.toMillis()));
-            unused = instance.scheduler().schedule(release, millis, TimeUnit.MILLISECONDS);
+            var _ = instance.scheduler().schedule(release, millis, TimeUnit.MILLISECONDS);
         }
 
         private void onLease(Instance instance, Lease lease) {

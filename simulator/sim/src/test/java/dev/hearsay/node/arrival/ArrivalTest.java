@@ -361,7 +361,7 @@ class ArrivalTest {
     void aMemberThatAnotherStartingMemberFindsTakesNoClaim() {
         List<CompletableFuture<?>> claims = new ArrayList<>();
         var _ = life(0).hold();
-        unusedHold = life(1).hold();
+        var _ = life(1).hold();
         pool.cluster(0).listen(event -> claims.add(pool.cluster(0).leases().claim(List.of("job" + claims.size()))));
         pool.await(pool.cluster(1).join("n0"), BOUND);
         pool.run(ofSeconds(5));

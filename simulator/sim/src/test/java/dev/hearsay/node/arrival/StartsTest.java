@@ -105,7 +105,7 @@ class StartsTest {
         SimulatedClusters clusters =
                 SimulatedClusters.of(4).bootstrapWaits().start().crash(2).crash(3);
         var _ = clusters.cluster(0).join("n0", "n2", "n3");
-        unused = clusters.cluster(1).join("n2", "n3");
+        var _ = clusters.cluster(1).join("n2", "n3");
         clusters.run(Duration.ofMinutes(10));
         assertFalse(clusters.cluster(0).ready().isDone());
         assertTrue(clusters.cluster(1).ready().isDone());

@@ -98,7 +98,7 @@ class KeyTurnsTest {
     void noHandlerRunsAfterAReleaseThatGaveUpWaiting() {
         Partitions only = start(holder(0));
         var _ = sender.request("a", HANG, "");
-        unused = sender.request("a", WHO.withTimeout(ofMinutes(5)), "a");
+        var _ = sender.request("a", WHO.withTimeout(ofMinutes(5)), "a");
         clusters.run(ofSeconds(1));
         only.close();
         clusters.await(only.closed(), ofSeconds(30));

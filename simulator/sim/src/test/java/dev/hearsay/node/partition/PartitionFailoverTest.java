@@ -210,7 +210,7 @@ class PartitionFailoverTest {
         var _ = clusters.cluster(1).tag("role", "spare");
         clusters.await(() -> shards.held.get(0).size() == Shards.COUNT, ofSeconds(14));
         clusters.heal().run(ofSeconds(12)).pause(2);
-        unused = clusters.cluster(1).tag("role", "shard");
+        var _ = clusters.cluster(1).tag("role", "shard");
         shards.assertSettlesWithoutFaults(ofSeconds(2));
     }
 

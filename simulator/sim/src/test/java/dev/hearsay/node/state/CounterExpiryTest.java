@@ -83,7 +83,7 @@ class CounterExpiryTest {
         clusters.run(ofSeconds(1));
         Object unused = killed ? clusters.crash(absent) : clusters.isolate(absent);
         addEveryTwentySeconds(15);
-        unused = killed ? clusters.restart(absent) : clusters.heal();
+        var _ = killed ? clusters.restart(absent) : clusters.heal();
         addEveryTwentySeconds(5);
         assertEquals(List.of(120L), valuesDuring(ofSeconds(5)));
     }
