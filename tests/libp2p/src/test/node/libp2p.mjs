@@ -9,13 +9,6 @@ import { tcp } from '@libp2p/tcp';
 import { yamux } from '@libp2p/yamux';
 import { createLibp2p } from 'libp2p';
 
-// Node 20 lacks this.
-Promise.withResolvers ??= () => {
-  const parts = {};
-  parts.promise = new Promise((resolve, reject) => Object.assign(parts, { resolve, reject }));
-  return parts;
-};
-
 /** Starts a node. `gossip` has options for its GossipSub router. */
 export async function start({ key = 'Ed25519', muxer = 'yamux', gossip = {} }) {
   return createLibp2p({

@@ -14,8 +14,8 @@ final class NodePackage {
     static Path install(String name) throws Exception {
         Path folder = Path.of("target", name).toAbsolutePath();
         Isolated.assume(
-                Isolated.works(List.of("node", "-e", "process.exit(parseInt(process.versions.node) < 22 ? 1 : 0)")),
-                "node on the PATH is not Node.js 22 or later");
+                Isolated.works(List.of("node", "-e", "process.exit(parseInt(process.versions.node) < 26 ? 1 : 0)")),
+                "node on the PATH is not Node.js 26 or later");
         Files.createDirectories(folder);
         try (Stream<Path> files = Files.list(Path.of("src/test", name))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
