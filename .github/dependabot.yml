@@ -9,10 +9,6 @@ updates:
         patterns: ['*']
         update-types: [minor, patch]
     ignore:
-      # Later versions need JDK 21, and the analysis also runs on JDK 17. NullAway has to match Error Prone.
-      - dependency-name: 'com.google.errorprone:*'
-      - dependency-name: 'com.uber.nullaway:*'
-        update-types: ['version-update:semver-major', 'version-update:semver-minor']
       # The oldest lines that Hearsay supports, which it is compiled against or tested with. They get only patches.
       - dependency-name: 'org.springframework*'
         update-types: ['version-update:semver-major', 'version-update:semver-minor']
@@ -28,9 +24,6 @@ updates:
       # From 1.10, its authors rule out use by coding agents, which some contributors run the tests with.
       - dependency-name: 'net.jqwik:*'
         update-types: ['version-update:semver-major', 'version-update:semver-minor']
-      # Version 8 needs Jackson 3.
-      - dependency-name: 'io.fabric8:*'
-        update-types: ['version-update:semver-major']
 
   - package-ecosystem: npm
     directories:

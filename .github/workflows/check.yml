@@ -25,10 +25,11 @@ jobs:
     env:
       LANG: C.UTF-8
     steps:
+      # Node.js needs libatomic1. Debian's Maven only fetches the one that builds.
       - name: Install Git and Maven
         run: |
           apt-get -qq update
-          apt-get -qq -y --no-install-recommends install ca-certificates git libc6-dev maven procps
+          apt-get -qq -y --no-install-recommends install ca-certificates git libatomic1 libc6-dev maven procps
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
@@ -38,17 +39,18 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # The last one is the default.
-          java-version: |
-            25
-            17
+          java-version: 25
+      - uses: ./.github/actions/maven
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-version: 2.9.0-0
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
       - run: .ci/run
-      - run: SECOND_JDK="$JAVA_HOME_25_X64" tests/gate
+      - run: tests/gate
         if: github.event_name == 'workflow_dispatch'
       - uses: actions/upload-artifact@v7
         if: failure()
@@ -70,7 +72,8 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
+      - uses: ./.github/actions/maven
       - run: mvn -B -ntp -DskipTests -pl :hearsay-spring-boot-starter -am install
       - run: tests/recipes compose
 
@@ -88,7 +91,8 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
+      - uses: ./.github/actions/maven
       - if: runner.os != 'Windows'
         run: ./hearsay version && tests/recipes java
       # On Linux, the job "check" runs these tests.

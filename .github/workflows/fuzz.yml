@@ -19,10 +19,11 @@ jobs:
     env:
       LANG: C.UTF-8
     steps:
+      # Node.js needs libatomic1. Debian's Maven only fetches the one that builds.
       - name: Install Git and Maven
         run: |
           apt-get -qq update
-          apt-get -qq -y --no-install-recommends install ca-certificates git libc6-dev maven procps
+          apt-get -qq -y --no-install-recommends install ca-certificates git libatomic1 libc6-dev maven procps
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
@@ -32,7 +33,11 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
+      - uses: ./.github/actions/maven
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-version: 2.9.0-0

@@ -23,7 +23,8 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
+      - uses: ./.github/actions/maven
       - run: deploy/site
       - uses: actions/upload-pages-artifact@v5
         with:
