@@ -14,7 +14,7 @@ fail() {
     exit 1
 }
 
-# Sets java, and which one that is, as it says itself in a file: version, as 17, and release, the build; empty if it does not.
+# Sets java, and which one that is, as it says itself in a file: version, as 25, and release, the build; empty if it does not.
 find_java() {
     if [ -x "${_hs_jar%/*}/runtime/bin/java" ]; then
         _hs_java=${_hs_jar%/*}/runtime/bin/java
@@ -22,7 +22,7 @@ find_java() {
         _hs_java=$JAVA_HOME/bin/java
         [ -x "$_hs_java" ] || fail "JAVA_HOME is $JAVA_HOME, but there is no $_hs_java"
     else
-        _hs_java=$(command -v java) || fail "no java found. Install one, 17 or newer, or set JAVA_HOME"
+        _hs_java=$(command -v java) || fail "no java found. Install one, 25 or newer, or set JAVA_HOME"
     fi
     _hs_java_home=$_hs_java
     # Following links takes a process of its own.
@@ -42,11 +42,11 @@ find_java() {
     done <"$_hs_java_home/release"
     _hs_version=${_hs_version#1.}
     _hs_version=${_hs_version%%[!0-9]*}
-    [ "${_hs_version:-17}" -ge 17 ] || fail "$_hs_java is version $_hs_version; Hearsay needs 17 or newer (set JAVA_HOME)"
+    [ "${_hs_version:-25}" -ge 25 ] || fail "$_hs_java is version $_hs_version; Hearsay needs 25 or newer (set JAVA_HOME)"
 }
 
 # An archive of loaded classes saves much of a short command's time. It belongs to one build of Java and one jar; without
-# it all works, slower. The first run lists the classes, the second archives them: older Javas cannot do it in one for all.
+# it all works, slower. The first run lists the classes, the second archives them.
 make_archive() {
     _hs_new=$_hs_archives/.new.$$
     # The warm-up runs a cluster of its own, which the user's secrets do not fit.
@@ -72,10 +72,10 @@ dump_archive() {
 }
 
 # Whether an archive of linked classes fits. Java refuses it with many options, such as --add-opens, and then uses none.
+# It does not even start if -Xms or -Xmn leave the old generation too small for the archive's objects.
 may_link() {
-    [ "${_hs_version:-17}" -ge 25 ] || return 1
     for _hs_option in $_hs_user_options; do
-        case $_hs_option in -Xm[nsx]* | -XX:*RAMPercentage=*) ;; *) return 1 ;; esac
+        case $_hs_option in -Xmx* | -XX:MaxRAMPercentage=*) ;; *) return 1 ;; esac
     done
 }
 
@@ -122,16 +122,15 @@ launch() {
             # The heap starts small and grows with the cluster.
             _hs_collector=Serial
             set -- -XX:InitialRAMPercentage=0 -XX:NewSize=1m -XX:MarkSweepDeadRatio=0 -XX:StringTableSize=4096 "$@"
-            # Java warns if these sizes do not fit the user's heap or collector.
+            # This ratio may not fit the user's heap or collector.
             case $_hs_user_options in
                 *-Xms* | *-Xmn* | *-XX:Initial* | *-XX:*New* | *-XX:MinHeapSize* | *+Use*GC*) ;;
-                *) set -- -XX:OldSize=3m -XX:NewRatio=5 "$@" ;;
+                *) set -- -XX:NewRatio=5 "$@" ;;
             esac
             # Code that only runs at the start is not worth compiling.
             set -- -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 "$@"
             # The JVM's own housekeeping runs once a minute instead of several times a second.
-            set -- -XX:GuaranteedSafepointInterval=60000 -XX:AsyncDeflationInterval=60000 \
-                -XX:ServiceThreadCleanupInterval=60000 "$@"
+            set -- -XX:AsyncDeflationInterval=60000 -XX:ServiceThreadCleanupInterval=60000 "$@"
             # glibc keeps the memory that the compilers have freed until it is asked. Elsewhere Java warns of this option.
             [ -e /etc/ld.so.cache ] && set -- -XX:TrimNativeHeapInterval=30000 "$@"
             # These two must start quickly, and their standard output is not for the JVM's own messages.
@@ -154,11 +153,11 @@ launch() {
             has_huge_pages && set -- -XX:+UseTransparentHugePages "$@"
             ;;
         *)
-            # What ends at once needs neither the optimizing compiler nor random addresses for its classes. Java 17 takes
-            # its module graph from the archive only with G1. A list of 10,000 members fits the young generation.
+            # What ends at once needs neither the optimizing compiler nor random addresses for its classes. G1 maps the
+            # archive's objects, which other collectors copy. A list of 10,000 members fits the young generation.
             _hs_collector=G1
             set -- -XX:TieredStopAtLevel=1 -XX:ArchiveRelocationMode=0 -XX:NewSize=64m "$@"
-            # From Java 18 on, reflection generates classes for its first call, and opening a socket makes such a call.
+            # Reflection generates classes for its first call, and opening a socket makes such a call.
             set -- -Djdk.reflect.useNativeAccessorOnly=true "$@"
             # The JVM answers QUIT with a thread dump, and standard output belongs to lock's command.
             [ "$_hs_command" = lock ] && set -- -XX:+DisplayVMOutputToStderr "$@"

@@ -21,6 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the installed {@code hearsay} starts Java, with a Java that only writes down how it was started. */
 @DisabledOnOs(OS.WINDOWS)
@@ -55,15 +58,15 @@ class LauncherTest {
         Files.setLastModifiedTime(jar, FileTime.from(Instant.EPOCH));
         java = dir.resolve("java");
         executable(Files.createDirectories(java.resolve("bin")).resolve("java"), JAVA);
-        release("17.0.1+1");
+        release("25.0.1+1");
     }
 
     @Test
     void theFirstCommandMakesTheArchiveAndAllUseIt() throws Exception {
         assertEquals(List.of("members", "-name=a b"), behindJar(run("members", "-name=a b")));
-        assertEquals(List.of("17.0.1+1"), archives());
+        assertEquals(List.of("25.0.1+1"), archives());
         List<String> again = run("members");
-        assertTrue(again.contains("-XX:SharedArchiveFile=" + archive("17.0.1+1")), again::toString);
+        assertTrue(again.contains("-XX:SharedArchiveFile=" + archive("25.0.1+1")), again::toString);
         assertEquals(1, calls("warm-up"), "it is made once");
         assertTrue(again.contains("-Dhearsay.command=hearsay"), "what texts call it");
     }
@@ -71,9 +74,9 @@ class LauncherTest {
     @Test
     void whenJavaIsUpgradedTheArchiveIsMadeAnew() throws Exception {
         run("version");
-        release("17.0.2+8");
+        release("25.0.2+8");
         run("version");
-        assertEquals(List.of("17.0.2+8"), archives(), "the old one is of no use and gone");
+        assertEquals(List.of("25.0.2+8"), archives(), "the old one is of no use and gone");
     }
 
     @Test
@@ -91,7 +94,7 @@ class LauncherTest {
         Files.createSymbolicLink(Files.createDirectories(java.resolve("bin")).resolve("java"), real);
         release("another");
         run("version");
-        assertEquals(List.of("17.0.1+1"), archives());
+        assertEquals(List.of("25.0.1+1"), archives());
     }
 
     @Test
@@ -102,10 +105,9 @@ class LauncherTest {
     }
 
     @Test
-    void fromJava25OnAnAgentGetsLinkedClassesWhileTheyFit() throws Exception {
-        Files.writeString(java.resolve("release"), "JAVA_VERSION=\"25.0.3\"\n");
-        Path linked = lib.toRealPath().resolve("archives/java25-agent@.jsa");
-        String plain = "-XX:SharedArchiveFile=" + linked.resolveSibling("java25@.jsa");
+    void anAgentGetsLinkedClassesWhileTheyFit() throws Exception {
+        Path linked = lib.toRealPath().resolve("archives/java25-agent@25.0.1+1.jsa");
+        String plain = "-XX:SharedArchiveFile=" + linked.resolveSibling("java25@25.0.1+1.jsa");
         options = "-Xmx1g";
         assertTrue(run("version").contains(plain));
         assertEquals(1, calls("+AOTClassLinking"));
@@ -114,6 +116,9 @@ class LauncherTest {
         options = "-Xmx1g --add-opens=java.base/java.nio=ALL-UNNAMED";
         assertTrue(run("agent").contains(plain), "Java would refuse the other");
 
+        options = "-Xms4m";
+        assertTrue(run("agent").contains(plain), "Java would not start with the other");
+
         options = "";
         Files.setLastModifiedTime(linked, FileTime.from(Instant.EPOCH));
         assertTrue(run("agent").contains(plain), "the other is no newer than the jar");
@@ -121,11 +126,22 @@ class LauncherTest {
         assertTrue(run("agent").contains(plain));
     }
 
-    @Test
-    void anOlderJavaIsNotAskedToLinkClasses() throws Exception {
+    /** The launcher tells Java to ignore unknown options, which would hide one that Java has removed. */
+    @ParameterizedTest
+    @ValueSource(strings = {"agent", "mcp", "demo", "sim", "members", "lock"})
+    void theRealJavaAcceptsEveryOptionWithoutAWarning(String command) throws Exception {
+        Files.writeString(lib.resolve("archives"), "");
         options = "";
-        run("version");
-        assertEquals(0, calls("AOTClassLinking"));
+        List<String> check = new ArrayList<>();
+        check.add(Path.of(System.getProperty("java.home"), "bin/java").toString());
+        run(command).stream()
+                .filter(word -> word.startsWith("-X") && !word.equals("-XX:+IgnoreUnrecognizedVMOptions"))
+                .forEach(check::add);
+        check.add("-version");
+        Process process = new ProcessBuilder(check).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.waitFor(), output);
+        assertFalse(output.contains("warning"), output);
     }
 
     @Test
@@ -150,16 +166,18 @@ class LauncherTest {
         run("tasks");
         List<String> mcp = run("mcp");
         assertEquals(1, calls("warm-up-mcp"));
-        assertEquals(List.of("17.0.1+1", "17.0.1+1"), archives());
-        assertTrue(mcp.stream().anyMatch(word -> word.endsWith("java17-mcp@17.0.1+1.jsa")), mcp::toString);
+        assertEquals(List.of("25.0.1+1", "25.0.1+1"), archives());
+        assertTrue(mcp.stream().anyMatch(word -> word.endsWith("java25-mcp@25.0.1+1.jsa")), mcp::toString);
         assertTrue(mcp.contains("-XX:+DisplayVMOutputToStderr"), mcp::toString);
     }
 
-    @Test
-    void anOldJavaIsRefusedWithWhatToDo() throws Exception {
-        Files.writeString(java.resolve("release"), "JAVA_VERSION=\"1.8.0_392\"\n");
+    @ParameterizedTest
+    @CsvSource({"1.8.0_392, 8", "17.0.15, 17", "24, 24"})
+    void anOldJavaIsRefusedWithWhatToDo(String version, int feature) throws Exception {
+        Files.writeString(java.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
         assertEquals(
-                List.of("hearsay: " + java + "/bin/java is version 8; Hearsay needs 17 or newer (set JAVA_HOME)"),
+                List.of("hearsay: %s/bin/java is version %d; Hearsay needs 25 or newer (set JAVA_HOME)"
+                        .formatted(java, feature)),
                 run("version"));
     }
 
@@ -190,9 +208,9 @@ class LauncherTest {
 
     @Test
     void anAgentsSmallGenerationsGiveWayToAChosenHeap() throws Exception {
-        assertTrue(run("agent").contains("-XX:OldSize=3m"));
+        assertTrue(run("agent").contains("-XX:NewRatio=5"));
         options = "-Xms64m";
-        assertFalse(run("agent").contains("-XX:OldSize=3m"), "Java would warn");
+        assertFalse(run("agent").contains("-XX:NewRatio=5"));
     }
 
     @Test
@@ -239,7 +257,7 @@ class LauncherTest {
     private void release(String build) throws IOException {
         Files.writeString(
                 java.resolve("release"),
-                "IMPLEMENTOR=\"x\"\nJAVA_RUNTIME_VERSION=\"" + build + "\"\nJAVA_VERSION=\"17.0.1\"\n");
+                "IMPLEMENTOR=\"x\"\nJAVA_RUNTIME_VERSION=\"" + build + "\"\nJAVA_VERSION=\"25.0.1\"\n");
     }
 
     /** Runs the launcher through a link, as from a folder in the path; what it and Java printed. */
