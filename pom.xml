@@ -161,7 +161,7 @@
 
     <!--
       Every warning of Error Prone fails the build. Besides its defaults: on, what keeps a class honest; off, what asks for
-      Guava (StringSplitter), for annotations of its own (DoNotCallSuggester), or forbids a table indexed by enum (EnumOrdinal),
+      Guava (StringSplitter), for annotations of its own (DoNotCallSuggester, AnnotateFormatMethod), or forbids a table indexed by enum (EnumOrdinal),
       the usual form of a tree visitor (VoidUsed), and List.of() as a quick empty result (MixedMutabilityReturnType).
     -->
     <errorprone.checks>-XepDisableWarningsInGeneratedCode
@@ -176,6 +176,7 @@
       -Xep:PrivateConstructorForUtilityClass:ERROR
       -Xep:TimeUnitMismatch:ERROR
       -Xep:WildcardImport:ERROR
+      -Xep:AnnotateFormatMethod:OFF
       -Xep:DoNotCallSuggester:OFF
       -Xep:EnumOrdinal:OFF
       -Xep:MixedMutabilityReturnType:OFF

@@ -35,7 +35,7 @@ class SoleSeedTest {
     private static final String OTHER_KEY = "pUqJrVyVRj5jsiYEkM/tFQ==";
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    private enum Mistake {
+    enum Mistake {
         NONE,
         KEY,
         LABEL,
@@ -49,13 +49,13 @@ class SoleSeedTest {
         TCP_OFF
     }
 
-    private enum Stop {
+    enum Stop {
         LEAVE,
         ANNOUNCED_RESTART,
         CRASH
     }
 
-    private enum Keeps {
+    enum Keeps {
         NOTHING,
         STATE,
         STATE_AND_SNAPSHOT

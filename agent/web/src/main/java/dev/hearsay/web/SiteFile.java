@@ -66,6 +66,7 @@ public final class SiteFile {
     }
 
     /** Whether there is a compressed form. */
+    @SuppressWarnings("ReferenceEquality")
     public boolean compressible() {
         return compressed != content;
     }

@@ -14,6 +14,7 @@ final class ClassLoaderLeaks {
      * Returns whether Netty can be unloaded at all. It cannot if the JVM's own class loaders have loaded it, as in most
      * programs.
      */
+    @SuppressWarnings("ReferenceEquality")
     private static boolean possible() {
         ClassLoader loader = ByteBufAllocator.class.getClassLoader();
         ClassLoader lasting = ClassLoader.getSystemClassLoader();

@@ -32,7 +32,7 @@ class AdmissionOverSocketsTest {
     }
 
     /** The two kinds of cluster that a builder starts. */
-    private enum Kind {
+    enum Kind {
         SERF,
         MEMBERLIST;
 

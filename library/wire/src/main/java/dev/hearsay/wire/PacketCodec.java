@@ -242,6 +242,7 @@ public final class PacketCodec {
         return decompress(packet, content, to, 1);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private Message decompress(byte[] packet, int from, int to, int depth) throws WireException {
         // Expanded bytes go straight to the inner layers, which refuse compression. memberlist never compresses twice.
         if (kind(packet, from, to) != Kind.COMPRESS || packet == expanded) {

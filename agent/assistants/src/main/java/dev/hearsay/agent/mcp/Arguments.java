@@ -16,6 +16,7 @@ record Arguments(Map<?, ?> values) {
     /** How a list of strings begins, unlike the path {@code [id]/page.tsx}. */
     private static final Pattern JSON_LIST = Pattern.compile("\\s*\\[\\s*[\"'\\]]");
 
+    @SuppressWarnings("ReferenceEquality")
     boolean has(String name) {
         return values.containsKey(name) && values.get(name) != JsonValues.NULL;
     }

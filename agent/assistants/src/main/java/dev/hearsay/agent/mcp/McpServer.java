@@ -129,6 +129,7 @@ public final class McpServer {
         return result;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private CompletableFuture<Map<String, Object>> call(Request request, CompletableFuture<?> cancelled)
             throws RpcError {
         String name = String.valueOf(request.params().get("name"));

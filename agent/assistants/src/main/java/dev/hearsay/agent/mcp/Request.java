@@ -36,6 +36,7 @@ record Request(@Nullable Object id, String method, Map<?, ?> params, boolean isS
                 null, RpcError.INVALID_REQUEST, "The message was dropped: it has more than " + MAX_BYTES + " bytes");
     }
 
+    @SuppressWarnings("ReferenceEquality")
     static Request of(Object json) throws Malformed {
         Map<?, ?> message = fields(json);
         Object id = message.get("id");

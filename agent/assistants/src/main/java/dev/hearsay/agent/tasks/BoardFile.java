@@ -285,6 +285,7 @@ final class BoardFile {
         return field(json, name, List.class, "an array", List.of());
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static <T> T field(Map<?, ?> json, String name, Class<T> type, String expected, T otherwise) {
         Object value = json.get(name);
         if (value == null || value == JsonValues.NULL) {

@@ -173,8 +173,9 @@ class TasksCommandTest {
 
     private static void call(Process mcp, int id, String tool, String arguments) throws IOException {
         String line =
-                "{\"jsonrpc\":\"2.0\",\"id\":%d,\"method\":\"tools/call\",\"params\":{\"name\":\"%s\",\"arguments\":%s}}\n";
-        mcp.getOutputStream().write(line.formatted(id, tool, arguments).getBytes(UTF_8));
+                "{\"jsonrpc\":\"2.0\",\"id\":%d,\"method\":\"tools/call\",\"params\":{\"name\":\"%s\",\"arguments\":%s}}\n"
+                        .formatted(id, tool, arguments);
+        mcp.getOutputStream().write(line.getBytes(UTF_8));
         mcp.getOutputStream().flush();
     }
 

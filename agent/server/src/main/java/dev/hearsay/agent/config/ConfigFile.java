@@ -216,6 +216,7 @@ final class ConfigFile {
     }
 
     /** Skips what is left of a value that is wrong. */
+    @SuppressWarnings("ReferenceEquality")
     private void skipTo(JsonStreamContext outer) throws IOException {
         while (parser.getParsingContext() != outer) {
             parser.nextToken();

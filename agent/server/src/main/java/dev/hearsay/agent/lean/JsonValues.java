@@ -101,6 +101,7 @@ public final class JsonValues {
     }
 
     /** Writes what is no map, collection, number or boolean as its text. */
+    @SuppressWarnings("ReferenceEquality")
     static void write(@Nullable Object value, JsonGenerator json) throws IOException {
         if (value instanceof Map<?, ?> map) {
             json.writeStartObject();

@@ -67,7 +67,7 @@ final class Results {
                 .orElseGet(() -> new Curve(way, member, new TreeMap<>()));
         if (curve.percent.isEmpty()) {
             curves.add(curve);
-            curves.sort(Comparator.comparing(Curve::way).thenComparing(Curve::member));
+            curves.sort(Comparator.comparing(Curve::way).thenComparingInt(Curve::member));
         }
         curve.percent.put(epoch, percent);
         if (way == Way.GOSSIP) {

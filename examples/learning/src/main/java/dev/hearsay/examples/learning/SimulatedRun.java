@@ -165,6 +165,7 @@ public final class SimulatedRun {
     }
 
     /** Lost packets would not do: TCP sends them again. */
+    @SuppressWarnings("ReferenceEquality")
     private Cluster losingPulls(Cluster cluster) {
         return (Cluster) Proxy.newProxyInstance(
                 Cluster.class.getClassLoader(),

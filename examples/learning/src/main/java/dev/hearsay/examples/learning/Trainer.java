@@ -38,6 +38,7 @@ final class Trainer {
     }
 
     /** Tells the accuracy if so many steps end an epoch. */
+    @SuppressWarnings("ReferenceEquality")
     void report(int member, int steps, Progress progress) {
         if (steps % plan.stepsPerEpoch() == 0 && progress != Progress.NONE) {
             progress.onEpoch(member, steps / plan.stepsPerEpoch(), testAccuracy());

@@ -26,7 +26,10 @@ final class Futures {
 
     private final Host host;
     private final Executor workers;
+
+    @SuppressWarnings("UndefinedEquals") // Futures are compared by identity.
     private final Set<CompletableFuture<?>> pending = new LinkedHashSet<>();
+
     private final Queue<Runnable> completions = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean workerCalled = new AtomicBoolean();
     private boolean closed;

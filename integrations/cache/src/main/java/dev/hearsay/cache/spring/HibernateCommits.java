@@ -52,6 +52,7 @@ final class HibernateCommits {
     }
 
     /** Returns an implementation of the interface that tells the name of each method that is called. */
+    @SuppressWarnings("ReferenceEquality")
     static Object listener(Class<?> type, Consumer<String> events) {
         InvocationHandler handler = (proxy, method, arguments) -> {
             events.accept(method.getName());

@@ -157,6 +157,7 @@ final class Transactions {
             INNERMOST.set(new Running(execution, binding, innermost()));
         }
 
+        @SuppressWarnings("ReferenceEquality")
         static void remove(TransactionExecution execution) {
             Running running = innermost();
             INNERMOST.set(running != null && running.execution == execution ? running.outer : running);

@@ -205,7 +205,7 @@ class CounterApplication {
         private void step() {
             int key = ThreadLocalRandom.current().nextInt(1000);
             counters.cached(key % PARTITIONS);
-            CompletableFuture<?> unused = cluster.topic("news", Codec.TEXT).publish("more");
+            var _ = cluster.topic("news", Codec.TEXT).publish("more");
             if (inFlight.tryAcquire()) {
                 var _ = partitions.request("key-" + key, ADD, 1L).whenComplete((count, failure) -> {
                     inFlight.release();

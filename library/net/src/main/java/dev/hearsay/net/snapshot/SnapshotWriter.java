@@ -117,7 +117,7 @@ final class SnapshotWriter {
             log.warn(
                     "snapshot file {}: cannot be written, tried again in {} s: {}",
                     file,
-                    TimeUnit.MILLISECONDS.toSeconds(RETRY_MILLIS),
+                    RETRY_MILLIS / 1000,
                     e.getMessage());
         }
     }

@@ -56,6 +56,7 @@ public final class FallbackExecutor implements Executor {
     }
 
     /** Wraps the application's executor for listeners, to see when they block. They never move to the spare one. */
+    @SuppressWarnings("ReferenceEquality")
     public Executor listeners(Executor executor) {
         return wanted == spare ? executor : new Watched(executor, this);
     }
@@ -85,6 +86,7 @@ public final class FallbackExecutor implements Executor {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public void execute(Runnable action) {
         if (wanted == spare) {
             wanted.execute(action);
@@ -105,6 +107,7 @@ public final class FallbackExecutor implements Executor {
     }
 
     /** Like {@link #execute}, for a task that nobody waits for: see {@link BatchingExecutor#executeForNews}. */
+    @SuppressWarnings("ReferenceEquality")
     void executeForNews(Runnable action) {
         if (wanted == spare && wanted instanceof BatchingExecutor batching) {
             batching.executeForNews(action);

@@ -139,6 +139,7 @@ class Path implements Connection {
     }
 
     /** The connection belongs to another link, so the one that has accepted it is not needed. */
+    @SuppressWarnings("ReferenceEquality")
     private void handOver(Leg leg, @Nullable Path moving) {
         if (moving != null && moving != this && moving.next == null && moving.link.isInbound()) {
             use(null);

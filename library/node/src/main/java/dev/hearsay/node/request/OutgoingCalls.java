@@ -286,6 +286,7 @@ final class OutgoingCalls {
             }
         }
 
+        @SuppressWarnings("ReferenceEquality")
         void succeed(byte[] body) {
             Codec<R> decoder = codec;
             if (decoder == null) {

@@ -35,6 +35,7 @@ final class PendingQuery {
     private final boolean silent;
 
     /** @param result told when the listener has heard everything; at once, on the loop, if it is {@link QueryListener#SILENT} */
+    @SuppressWarnings("ReferenceEquality")
     PendingQuery(
             NodeLoop loop,
             QueryListener listener,

@@ -79,6 +79,7 @@ public final class SerfLayer {
                 listener);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private CompletableFuture<QueryResult> ask(Question question, QueryListener listener) {
         CompletableFuture<QueryResult> result = context.promises().make();
         // With a listener, the future completes only after the listener has heard every answer.

@@ -170,10 +170,7 @@ public final class MessageCodec {
                 case Message.Suspect _ -> SUSPECT;
                 case Message.Dead _ -> DEAD;
                 case Message.Alive _ -> ALIVE;
-                case Message.UserEvent _, Message.Upper _ -> {
-                    // Test events by their class, as in MemberlistSizes.
-                    yield USER;
-                }
+                case Message.UserEvent _, Message.Upper _ -> USER;
                 default -> throw new IllegalArgumentException(message.getClass() + " is not a single message");
             };
         }

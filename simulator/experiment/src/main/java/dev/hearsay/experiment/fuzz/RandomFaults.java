@@ -122,7 +122,7 @@ final class RandomFaults {
     /** Processes that end: the seed says whose, or each by name and once. */
     private void process(String action) {
         boolean named = dice.chance(40) && !fresh.isEmpty();
-        Object who = named ? "n" + fresh.remove(dice.between(0, fresh.size() - 1)) : some();
+        Object who = named ? "n" + fresh.remove(/* index */ dice.between(0, fresh.size() - 1)) : some();
         if (dice.chance(75)) {
             ending(action, who, true);
         } else {
@@ -138,7 +138,7 @@ final class RandomFaults {
         if (fresh.isEmpty()) {
             return;
         }
-        String who = "n" + fresh.remove(dice.between(0, fresh.size() - 1));
+        String who = "n" + fresh.remove(/* index */ dice.between(0, fresh.size() - 1));
         long at = dice.spread(FIRST_MILLIS, LAST_MILLIS);
         Map<String, Object> crash = fault(dice.pick("crash", "power-off", "crash"), who);
         crash.put("at", Dice.millis(at));

@@ -83,30 +83,30 @@ final class FaultInjector {
     }
 
     private Injection injection(Action action, Prng random) {
-        switch (action) {
+        return switch (action) {
             case Fault.Crash crash -> {
                 BitSet who = choose(crash.who(), random);
-                return until -> starting(cluster.kill(who, false));
+                yield until -> starting(cluster.kill(who, false));
             }
             case Fault.PowerOff off -> {
                 BitSet who = choose(off.who(), random);
-                return until -> starting(cluster.kill(who, true));
+                yield until -> starting(cluster.kill(who, true));
             }
             case Fault.Restart restart -> {
                 BitSet who = choose(restart.who(), random);
-                return once(until -> cluster.start(who, restart.elsewhere()));
+                yield once(until -> cluster.start(who, restart.elsewhere()));
             }
             case Fault.Leave leave -> {
                 BitSet who = choose(leave.who(), random);
-                return until -> starting(cluster.stop(who, true));
+                yield until -> starting(cluster.stop(who, true));
             }
             case Fault.Pause pause -> {
                 BitSet who = choose(pause.who(), random);
-                return until -> standStill(who, "pause");
+                yield until -> standStill(who, "pause");
             }
             case Fault.Block block -> {
                 BitSet who = choose(block.who(), random);
-                return until -> touching(
+                yield until -> touching(
                         cluster.toEach(who, "block", cluster.sim::block),
                         Kind.BLOCK,
                         "was blocked",
@@ -114,94 +114,87 @@ final class FaultInjector {
             }
             case Fault.BreakStreams streams -> {
                 BitSet who = choose(streams.who(), random);
-                return once(until -> cluster.toEach(who, "streams break", cluster.sim::breakStreams));
+                yield once(until -> cluster.toEach(who, "streams break", cluster.sim::breakStreams));
             }
             case Fault.RollingRestart rolling -> {
                 int[] order = choose(rolling.who(), random).stream().toArray();
-                return once(until -> operations.roll(rolling, order, 0, until));
+                yield once(until -> operations.roll(rolling, order, 0, until));
             }
             case Fault.Churn churn -> {
                 int[] among = choose(churn.who(), random).stream().toArray();
-                return once(until -> churn(churn, among, random, until));
+                yield once(until -> churn(churn, among, random, until));
             }
             case Fault.Pauses pauses -> {
                 BitSet who = choose(pauses.who(), random);
-                return until -> {
+                yield until -> {
                     LongConsumer end = cluster.truth.expose(who);
                     who.stream().forEach(member -> pauseLater(pauses, member, random, until));
                     return () -> end.accept(cluster.now());
                 };
             }
-            default -> {
-                return action.needsLibrary() ? libraryInjection(action, random) : networkInjection(action, random);
-            }
-        }
+            default -> action.needsLibrary() ? libraryInjection(action, random) : networkInjection(action, random);
+        };
     }
 
     private Injection libraryInjection(Action action, Prng random) {
         SimulatedClusters fixture = cluster.library().fixture;
-        switch (action) {
+        return switch (action) {
             case Fault.FullRestart restart -> {
                 BitSet who = choose(restart.who(), random);
                 BitSet first = choose(restart.first(), random);
                 BitSet empty = choose(restart.empty(), random);
-                return until -> {
+                yield until -> {
                     cluster.stop(who, restart.leave());
                     return () -> operations.startInRandomOrder(who, first, empty, restart.apart(), random);
                 };
             }
             case Fault.WrongKeyRollout rollout -> {
                 BitSet who = choose(rollout.who(), random);
-                return until -> new WrongKeyRollout(
+                yield until -> new WrongKeyRollout(
                                 cluster,
                                 who,
                                 member -> touching(
                                         ScenarioCluster.only(member), Kind.WRONG_KEY, "had a wrong key", members -> {}))
                         .begin();
             }
-            case Fault.Scale scale -> {
-                return until -> operations.scale(scale);
-            }
+            case Fault.Scale scale -> until -> operations.scale(scale);
             case Fault.Replace replace -> {
                 BitSet who = choose(replace.who(), random);
-                return until -> operations.replace(who);
+                yield until -> operations.replace(who);
             }
             case Fault.Restore restore -> {
                 Map<Integer, StoreCopy> copies = operations.copyAt(restore.copiedAt(), choose(restore.who(), random));
-                return until -> operations.restore(copies);
+                yield until -> operations.restore(copies);
             }
             case Fault.Job job -> {
                 BitSet who = choose(job.who(), random);
-                return until -> operations.runJobs(who);
+                yield until -> operations.runJobs(who);
             }
             case Fault.ForceLeave force -> {
                 BitSet who = choose(force.who(), random);
-                return once(until -> operations.forceLeave(who));
+                yield once(until -> operations.forceLeave(who));
             }
-            case Fault.SetClock clock -> {
-                return onApplications(
+            case Fault.SetClock clock ->
+                onApplications(
                         choose(clock.who(), random),
                         Kind.CLOCK,
                         index -> moveClock(index, clock.by()),
                         index -> moveClock(index, clock.by().negated()));
-            }
-            case Fault.RejectTasks reject -> {
-                return onApplications(
+            case Fault.RejectTasks reject ->
+                onApplications(
                         choose(reject.who(), random),
                         Kind.REJECTED_TASKS,
                         index -> fixture.rejectTasks(index, true),
                         index -> fixture.rejectTasks(index, false));
-            }
-            case Fault.DelayTasks delay -> {
-                return onApplications(
+            case Fault.DelayTasks delay ->
+                onApplications(
                         choose(delay.who(), random),
                         Kind.SLOW_TASKS,
                         index -> fixture.delayTasks(index, delay.by()),
                         index -> fixture.delayTasks(index, Duration.ZERO));
-            }
             case Fault.Flood flood -> {
                 BitSet who = choose(flood.who(), random);
-                return until -> {
+                yield until -> {
                     Runnable end = slow(who, flood.input()).begin(until);
                     new CallFlood(cluster.library(), who).run(cluster.now(), until);
                     return end;
@@ -209,14 +202,14 @@ final class FaultInjector {
             }
             case Fault.DropConnections drop -> {
                 BitSet who = choose(drop.who(), random);
-                return once(until -> cluster.processes
+                yield once(until -> cluster.processes
                         .disturb(
                                 Kind.DROPPED_CONNECTIONS,
                                 cluster.toEach(who, "connections dropped", fixture::dropConnections))
                         .run());
             }
             default -> throw new IllegalStateException("nobody knows how to do " + action);
-        }
+        };
     }
 
     private void moveClock(int member, Duration by) {

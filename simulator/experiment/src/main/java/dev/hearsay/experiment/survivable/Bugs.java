@@ -8,7 +8,7 @@ final class Bugs {
     private int percent;
 
     /** Marks what an application throws on purpose. */
-    private interface Planned {}
+    interface Planned {}
 
     /** A bug, or a failed call to the database. */
     static final class Failure extends RuntimeException implements Planned {

@@ -135,7 +135,7 @@ final class RandomScript {
     private static Script withLastingCut(Script script, Dice dice) {
         int pause = script.steps().get(1).pause() + Script.CUT_SETTLES;
         List<Integer> replicas = new ArrayList<>(script.steps().get(0).machines());
-        int victim = replicas.remove(dice.between(0, replicas.size() - 1));
+        int victim = replicas.remove(/* index */ dice.between(0, replicas.size() - 1));
         int lasts = dice.between(2 * Script.SHORT_CUT, LONGEST_OUTAGE);
         return withPause(script, new Fault(Fault.Kind.CUT_LINK, victim, dice.pick(replicas), 1, -pause, lasts), pause);
     }

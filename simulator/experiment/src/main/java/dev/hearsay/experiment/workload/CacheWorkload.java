@@ -225,6 +225,7 @@ public final class CacheWorkload implements WorkloadType {
             });
         }
 
+        @SuppressWarnings("ReferenceEquality")
         private void change(Instance writer) {
             // A cache retires with its node's last writes.
             if (!caches.containsKey(writer.id())

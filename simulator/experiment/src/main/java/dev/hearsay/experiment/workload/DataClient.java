@@ -71,7 +71,7 @@ final class DataClient {
                         .forEach(cell -> model.observe(process, cell));
             }
 
-            /** The model reads the cell anyway. */
+            // The model reads the cell anyway.
             @Override
             public void onGap(long dropped) {}
         });

@@ -48,6 +48,7 @@ final class HandoffChecks {
         return Duration.ofNanos(stage.config().protocolPeriodNanos()).multipliedBy(count);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private List<Instance> staying(Instance except) {
         return stage.instances().stream()
                 .filter(other -> other != except && other.phase() == Instance.Phase.RUNNING)

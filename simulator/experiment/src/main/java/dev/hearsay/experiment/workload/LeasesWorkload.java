@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -161,7 +160,7 @@ public final class LeasesWorkload implements WorkloadType {
 
         /** After the work has ended, the last holders stay. */
         private void keep(Instance instance, Grant grant, Runnable again) {
-            Future<?> unused = grant.ended()
+            var _ = grant.ended()
                     .thenRun(() -> instance.scheduler().execute(() -> {
                         if (instance.phase() == Instance.Phase.RUNNING) {
                             again.run();
@@ -230,6 +229,7 @@ public final class LeasesWorkload implements WorkloadType {
             }
         }
 
+        @SuppressWarnings("ReferenceEquality")
         private void onClaim(Instance instance, Claim claim) {
             if (!claim.isHeld()) {
                 return;

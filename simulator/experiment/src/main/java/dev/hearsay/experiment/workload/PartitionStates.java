@@ -100,7 +100,7 @@ final class PartitionStates {
     }
 
     private static Beginning oldest(Set<Beginning> some) {
-        return Collections.min(some, Comparator.comparing(Beginning::at).thenComparing(Beginning::process));
+        return Collections.min(some, Comparator.comparing(Beginning::at).thenComparingInt(Beginning::process));
     }
 
     private Set<Beginning> promised() {

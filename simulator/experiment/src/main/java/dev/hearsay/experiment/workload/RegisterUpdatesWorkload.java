@@ -84,7 +84,7 @@ public final class RegisterUpdatesWorkload implements WorkloadType {
                     }
                 }
 
-                /** The register is read at the next change anyway. */
+                // The register is read at the next change anyway.
                 @Override
                 public void onGap(long dropped) {}
             });

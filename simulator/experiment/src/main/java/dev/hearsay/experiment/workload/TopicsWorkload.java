@@ -119,6 +119,7 @@ public final class TopicsWorkload implements WorkloadType {
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality")
         public void ended(Instance instance) {
             subscribers.removeIf(each -> each.reader.instance == instance);
             awaitingFutures.removeIf(each -> each == instance);
@@ -165,6 +166,7 @@ public final class TopicsWorkload implements WorkloadType {
         }
 
         /** Ends one of the process's subscriptions, begins one, or both. */
+        @SuppressWarnings("ReferenceEquality")
         private void resubscribe(Instance instance) {
             List<Subscriber> own = subscribers.stream()
                     .filter(each -> each.reader.instance == instance)

@@ -11,7 +11,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cache's promises hold through a deployment, a long split and a wrong clock. */
 class CacheWorkloadTest {
-    private static final String SCENARIO = """
+    private static String yaml(String keys) {
+        return """
             name: cache
             duration: 8m
             cluster: {members: 3, start: join}
@@ -21,12 +22,13 @@ class CacheWorkloadTest {
               - {at: 140s, for: 100s, set-clock: {who: n1, by: -5m}}
             workload:
               cache: %s
-            """;
+            """.formatted(keys);
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"{close-first: true}", "{regroup: true}"})
     void no_instance_returns_an_old_value(String keys) {
-        var scenario = ScenarioFile.read("cache", SCENARIO.formatted(keys));
+        var scenario = ScenarioFile.read("cache", yaml(keys));
         assertEquals(
                 Optional.empty(), ScenarioRun.run(scenario, 1, Progress.SILENT).violation());
     }

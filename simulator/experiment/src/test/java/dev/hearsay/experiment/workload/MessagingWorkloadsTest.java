@@ -11,7 +11,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The promises of members, requests, topics and services hold through a deployment and the faults that once broke them. */
 class MessagingWorkloadsTest {
-    private static final String SCENARIO = """
+    private static String yaml(String workload) {
+        return """
             name: messaging
             duration: 10m
             cluster: {members: 4, start: join}
@@ -22,12 +23,13 @@ class MessagingWorkloadsTest {
               - {at: 180s, for: 7s, every: 25s, times: 3, pause: n3}
             workload:
               %s
-            """;
+            """.formatted(workload);
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"member-events: {}", "requests: {}", "topics: {}", "services: {announced-restarts: 50 %}"})
     void noPromiseIsBroken(String workload) {
-        var scenario = ScenarioFile.read("messaging", SCENARIO.formatted(workload));
+        var scenario = ScenarioFile.read("messaging", yaml(workload));
         assertEquals(
                 Optional.empty(), ScenarioRun.run(scenario, 1, Progress.SILENT).violation());
     }

@@ -11,7 +11,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The promises of partitions hold through a deployment and the faults that once broke them. */
 class PartitionsWorkloadTest {
-    private static final String SCENARIO = """
+    private static String yaml(String settings) {
+        return """
             name: partitions
             duration: 12m
             cluster: {members: 4, start: join}
@@ -24,12 +25,13 @@ class PartitionsWorkloadTest {
               - {at: 359s, for: 3s, reject-tasks: n0..n1}
             workload:
               partitions: %s
-            """;
+            """.formatted(settings);
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"{}", "{close-first: true}", "{service: true, bystander: true}", "{bystander: true}"})
     void noPromiseIsBroken(String settings) {
-        var scenario = ScenarioFile.read("partitions", SCENARIO.formatted(settings));
+        var scenario = ScenarioFile.read("partitions", yaml(settings));
         assertEquals(
                 Optional.empty(), ScenarioRun.run(scenario, 1, Progress.SILENT).violation());
     }

@@ -65,7 +65,7 @@ public final class Operator {
         List<Integer> waiting =
                 new ArrayList<>(IntStream.range(0, clusters.size()).boxed().toList());
         while (!waiting.isEmpty()) {
-            start(waiting.remove(random.below(waiting.size())));
+            start(waiting.remove(/* index */ random.below(waiting.size())));
             clusters.run(apart);
         }
         return this;

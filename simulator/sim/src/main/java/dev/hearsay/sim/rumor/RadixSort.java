@@ -15,6 +15,7 @@ final class RadixSort {
     private long[] other = new long[0];
 
     /** Sorts the first {@code count} of the array. */
+    @SuppressWarnings("ReferenceEquality")
     void sort(long[] values, int count) {
         if (count < FEW) {
             Arrays.sort(values, 0, count);

@@ -36,7 +36,7 @@ class BootstrapTest {
     private static final String THREE = "n0,n1,n2";
     private static final String PODS = "pods";
 
-    private record Case(String name, Outcome outcome, Consumer<Deployment> steps) {
+    record Case(String name, Outcome outcome, Consumer<Deployment> steps) {
         @Override
         public String toString() {
             return name;

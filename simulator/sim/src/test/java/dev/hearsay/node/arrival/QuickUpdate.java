@@ -118,7 +118,7 @@ final class QuickUpdate implements Simulation.Listener {
             Duration began = sim.now();
             var _ = sim.terminate(machine).thenRun(() -> {
                 longestShutdown = max(longestShutdown, sim.now().minus(began));
-                running.remove(machine);
+                running.remove(/* element */ machine);
             });
         }
     }

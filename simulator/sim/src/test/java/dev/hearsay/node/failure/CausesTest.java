@@ -54,8 +54,7 @@ class CausesTest {
         }
     }
 
-    private record Case(
-            Fault fault, String name, Class<? extends Exception> type, Function<Scene, CompletableFuture<?>> call) {
+    record Case(Fault fault, String name, Class<? extends Exception> type, Function<Scene, CompletableFuture<?>> call) {
         @Override
         public String toString() {
             return fault.name + ": " + name;

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Programs hear that their node is alone, and that it has found the others again. */
 class AloneClusterTest {
     @Test
+    @SuppressWarnings("ReferenceEquality")
     void who_is_cut_off_hears_it_within_ten_seconds_and_nobody_else_does() {
         SimulatedClusters clusters = SimulatedClusters.of(12).together().start();
         clusters.run(Duration.ofSeconds(20));

@@ -79,7 +79,7 @@ class ClaimJobsTest {
             clusters.cluster(node).leases().withClaims().lead("billing", claim -> {
                 leaders.add(node);
                 clusters.sleep(ofHours(1));
-                leaders.remove(node);
+                leaders.remove(/* element */ node);
             });
         }
         clusters.run(ofSeconds(1));

@@ -28,7 +28,7 @@ class StandingBackTest {
     private static final int UNREADY = 0;
     private static final int READY = 3;
 
-    private enum Job {
+    enum Job {
         EVERY,
         EVERY_WITH_CLAIMS,
         LEAD,

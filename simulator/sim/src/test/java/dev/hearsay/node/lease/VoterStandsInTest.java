@@ -20,7 +20,7 @@ class VoterStandsInTest {
     private static final int EARLIER = 3;
     private static final int HOLDER = 4;
 
-    private enum Fault {
+    enum Fault {
         MISSES_A_RELEASE,
         MISSES_THE_END_OF_AN_ATTEMPT,
         LOSES_THE_FIRST_DIAL,

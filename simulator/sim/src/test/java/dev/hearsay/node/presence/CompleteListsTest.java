@@ -47,7 +47,7 @@ class CompleteListsTest {
             } else if (fault == 1) {
                 answerWith(List.of(OTHER_CLUSTER), ofMinutes(4));
             } else if (running.size() > 2) {
-                running.remove(pod);
+                running.remove(/* element */ pod);
                 clusters.powerOff(pod);
             }
             run(ofMinutes(3));

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * the member. They all share "web", and they share "mixed" with the last member that stays.
  */
 class LostMembersTest {
-    private enum Loss {
+    enum Loss {
         /** A firewall drops the packets. */
         DROPPED,
         /** A firewall on each machine fails its sends. */
@@ -46,7 +46,7 @@ class LostMembersTest {
     }
 
     /** Who keeps the last known instances. The agent's DNS, Consul's API and Prometheus' discovery call {@code discover}. */
-    private enum Keeps {
+    enum Keeps {
         NOBODY,
         AGENT,
         AGENT_AND_JAVA

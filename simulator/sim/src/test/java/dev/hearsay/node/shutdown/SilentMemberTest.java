@@ -115,7 +115,7 @@ class SilentMemberTest {
     @ValueSource(ints = {30, 300})
     void replacementLearnsThatAMemberItNeverSawHasEnded(int joinsAfterSeconds) {
         start("ready=ready/pods").powerOff(1);
-        listed.remove(1);
+        listed.remove(/* index */ 1);
         clusters.run(ofSeconds(joinsAfterSeconds));
         listed.add(2);
         seed(2, "ready=ready/pods");
@@ -128,7 +128,7 @@ class SilentMemberTest {
     @Test
     void droppedMemberThatAnswersAgainIsRunning() {
         start("ready=ready/pods").isolate(1);
-        listed.remove(1);
+        listed.remove(/* index */ 1);
         clusters.run(ofMinutes(4));
         assertTrue(clusters.await(clusters.cluster(0).pool().isGone("n1"), MINUTE));
         listed.add(1);

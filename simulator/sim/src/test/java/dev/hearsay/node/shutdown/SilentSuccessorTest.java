@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SilentSuccessorTest {
     private static final Duration MINUTE = ofMinutes(1);
 
-    private enum Way {
+    enum Way {
         SHUTDOWN,
         LEAVE,
         RESTART,

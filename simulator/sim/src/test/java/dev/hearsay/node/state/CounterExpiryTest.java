@@ -81,7 +81,7 @@ class CounterExpiryTest {
         hits(0).add(50, MINUTE).join();
         hits(0).add(50, MINUTE).join();
         clusters.run(ofSeconds(1));
-        Object unused = killed ? clusters.crash(absent) : clusters.isolate(absent);
+        var _ = killed ? clusters.crash(absent) : clusters.isolate(absent);
         addEveryTwentySeconds(15);
         var _ = killed ? clusters.restart(absent) : clusters.heal();
         addEveryTwentySeconds(5);

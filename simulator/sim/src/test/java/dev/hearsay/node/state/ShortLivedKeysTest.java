@@ -44,7 +44,7 @@ class ShortLivedKeysTest {
         for (int deploy = 0; deploy < DEPLOYS; deploy++) {
             long most = 0;
             for (int node = 0; node < 3; node++) {
-                running.remove((Integer) node);
+                running.remove(/* element */ (Integer) node);
                 CompletableFuture<?> stopped = pool.terminate(node);
                 while (!stopped.isDone()) {
                     writeTokens(ofSeconds(1));

@@ -259,6 +259,8 @@ public final class BlockingQueries {
     /** The index, the last answer's digest and the held requests of one question. */
     private static final class View {
         final ByteBuffer key;
+
+        @SuppressWarnings("UndefinedEquals") // Futures are compared by identity.
         final Set<CompletableFuture<Reply>> held = new LinkedHashSet<>(2);
         /** Set while requests are held. */
         @Nullable Lookup<?> lookup;

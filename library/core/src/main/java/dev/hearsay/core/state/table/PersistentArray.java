@@ -67,6 +67,7 @@ final class PersistentArray<E> {
     }
 
     /** Returns the node itself if no snapshot shares it, and otherwise a copy. */
+    @SuppressWarnings("ReferenceEquality")
     private @Nullable Object[] own(@Nullable Object @Nullable [] node) {
         if (node != null && node[MADE_BY] == edition) {
             return node;
