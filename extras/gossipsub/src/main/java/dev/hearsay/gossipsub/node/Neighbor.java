@@ -58,10 +58,10 @@ final class Neighbor {
     }
 
     PeerInfo info(List<String> topics, List<String> meshes, double score) {
-        return new Info(id, address, outbound, agent, protocols, listenAddresses, topics, meshes, score);
+        return new Snapshot(id, address, outbound, agent, protocols, listenAddresses, topics, meshes, score);
     }
 
-    private record Info(
+    private record Snapshot(
             PeerId id,
             Multiaddr address,
             boolean outbound,
