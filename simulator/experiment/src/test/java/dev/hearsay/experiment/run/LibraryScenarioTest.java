@@ -94,6 +94,7 @@ class LibraryScenarioTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '"',
             value = {
                 "{at: 10s, pause: n0}                                  | shared-data: {}          | needs 'for', because workloads",
                 "{at: 10s, for: 170s, pause: n0}                       | shared-data: {}          | duration: must be longer than 3m",
