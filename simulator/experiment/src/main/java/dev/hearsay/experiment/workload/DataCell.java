@@ -148,7 +148,7 @@ abstract class DataCell {
 
         @Override
         boolean mayReplace(DataOperation operation, DataOperation write, long clockError) {
-            return operation.observed.contains(write);
+            return operation.observed.contains(write) || operation.readWhileQueued.contains(write);
         }
     }
 

@@ -95,8 +95,11 @@ final class DataClient {
         CompletableFuture<?> result =
                 deletes ? cell.delete(state) : cell.write(state, operation.number, Duration.ofMillis(ttl));
         // A pause or other calls may come between the call and the node's turn.
-        ((NodeCluster<?>) process.cluster())
-                .afterOwnCalls(() -> operation.at = stage.now().toMillis());
+        operation.queuedAt = process;
+        ((NodeCluster<?>) process.cluster()).afterOwnCalls(() -> {
+            operation.at = stage.now().toMillis();
+            operation.queuedAt = null;
+        });
         // On the scheduler, because a future would swallow what the model throws.
         return result.handle((done, failure) -> {
             process.scheduler().execute(() -> completed(process, operation, failure));

@@ -143,6 +143,10 @@ final class DataModel {
                 throw violation(process, "an acknowledged write is lost", write);
             }
         }
+        DataOperation latest = cell.history.isEmpty() ? null : cell.history.getLast();
+        if (latest != null && process.equals(latest.queuedAt) && !shown.contains(latest)) {
+            latest.readWhileQueued.addAll(shown);
+        }
         held.addAll(shown);
         shown.forEach(copy::hasHeld);
         return shown;

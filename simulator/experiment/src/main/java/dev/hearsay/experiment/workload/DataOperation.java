@@ -1,7 +1,9 @@
 package dev.hearsay.experiment.workload;
 
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** One write or deletion of the shared-data workload. Times are true virtual milliseconds. */
 final class DataOperation {
@@ -20,6 +22,12 @@ final class DataOperation {
 
     /** The writes that its process read in the cell just before. */
     final Set<DataOperation> observed;
+
+    /** The writes that its process read in the cell while the call waited for the node's turn. */
+    final Set<DataOperation> readWhileQueued = new HashSet<>();
+
+    /** The process in whose queue it waits; null once the node has applied it. */
+    @Nullable Instance queuedAt;
 
     /** The numbers of the operations that its process's copy had ever held in the cell, and of their own pasts. */
     final BitSet past = new BitSet();

@@ -248,9 +248,21 @@ class ArrivalTest {
         assertEquals(2000, pool.await(keysWhenReady(1), BOUND));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aStalledMergeEndsOnlyWithTheDataOrWithBootstrapAlways(boolean overridden) {
+    @Test
+    void aStalledMergeEndsWithTheData() {
+        stallMerge();
+        pool.heal();
+        assertEquals(2000, pool.await(keysWhenReady(1), BOUND));
+    }
+
+    @Test
+    void aStalledMergeEndsWithBootstrapAlways() {
+        stallMerge();
+        life(1).bootstrap(Bootstrap.ALWAYS);
+        awaitReady(1, AT_ONCE);
+    }
+
+    private void stallMerge() {
         Config slowVerdicts = Config.lan().toBuilder().suspicionMult(1000).build();
         pool = SimulatedClusters.of(2)
                 .seed(1)
@@ -264,14 +276,6 @@ class ArrivalTest {
         pool.isolate(0).run(ofSeconds(90));
         assertEquals("another starting member does not deliver its shared state (n0)", life(1).reason());
         assertEquals("1", pool.cluster(1).stats().get("hearsay.condition_join_refused"));
-
-        if (overridden) {
-            life(1).bootstrap(Bootstrap.ALWAYS);
-            awaitReady(1, AT_ONCE);
-        } else {
-            pool.heal();
-            assertEquals(2000, pool.await(keysWhenReady(1), BOUND));
-        }
     }
 
     @Test
