@@ -9,13 +9,14 @@ import signal
 import subprocess
 import threading
 from collections.abc import Callable
+from contextlib import closing
 from dataclasses import dataclass
 from pathlib import Path
 
 from builds import JAVA_ENVIRONMENT, JDK, Build
 from clients import Clients, Workload
 from history import History
-from hosts import Failure, Host, make_certificate, run, wait_until
+from hosts import Failure, Host, Http, make_certificate, run, wait_until
 from values import MAX_STATE
 
 # The error level of the agent and of Logback, an uncaught exception, and a JVM's own errors.
@@ -60,6 +61,7 @@ class Member:
         self.application = kind != "agent"
         self.host = Host()
         self.starts = 0
+        self.announces_restart = False
         disk.mkdir(0o700)
 
     def is_bound(self) -> bool:
@@ -99,6 +101,11 @@ class Pool:
         self.members.remove(member)
         self.workload.applications = [each.name for each in self.members if each.application]
         member.host.remove()
+        agents = [each for each in self.members if not each.application and each.is_serving()]
+        if member.announces_restart and agents:
+            # As the manual says. The others would expect it back, and report a loss when they all stop.
+            with closing(Http(agents[0].host)) as connection:
+                connection.ask("POST", f"/v1/members/{member.name}/force-leave", {})
 
     def victims(self) -> list[Member]:
         """The members that may be stopped, in random order."""
@@ -122,12 +129,13 @@ class Pool:
         environment = {**os.environ, **JAVA_ENVIRONMENT, **{name: value for name, value in variables.items() if value}}
         commands = {"agent": self.agent_command, "spring": self.spring_command, "plain": self.plain_command}
         command = commands[member.kind](revision)
+        member.announces_restart = "-leave-on-terminate=false" in command
         self.history.record(
             "start",
             process=member.id,
             name=member.name,
             program=member.kind,
-            leaves="-leave-on-terminate=false" not in command,
+            leaves=not member.announces_restart,
         )
         with open(self.folder / f"{member.id}.log", "w") as log:
             print(*command, variables, file=log, flush=True)

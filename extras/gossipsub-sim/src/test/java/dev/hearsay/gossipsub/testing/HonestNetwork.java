@@ -169,7 +169,9 @@ final class HonestNetwork {
     /** Checks that each message since the last call has succeeded, and has arrived once at all who still run. */
     void checkDelivered() {
         for (Sent sent : unchecked) {
-            check(sent.future.isDone() && !sent.future.isCompletedExceptionally(), () -> sent.key + ": " + sent.future);
+            check(
+                    sent.future.isDone() && !sent.future.isCompletedExceptionally(),
+                    () -> sent.key + ": " + (sent.future.isDone() ? sent.future.exceptionNow() : "is not sent"));
             for (Member member : sent.audience) {
                 if (members.contains(member)) {
                     int times = member.heard.getOrDefault(sent.key, 0);

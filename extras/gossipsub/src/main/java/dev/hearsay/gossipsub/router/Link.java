@@ -40,6 +40,9 @@ final class Link {
     long backoffStart;
     long backoffEnd;
 
+    /** When we last pruned the neighbor because we left the topic. */
+    long leftAt = Router.NEVER;
+
     /** Whether the backoff dates from an earlier connection. A neighbor that has restarted cannot know of it. */
     boolean backoffInherited;
 

@@ -51,6 +51,7 @@ final class Mesh {
         for (Link link : new ArrayList<>(topic.mesh)) {
             remove(link, "we left the topic");
             sendPrune(link, LEAVE_BACKOFF_SECONDS, false);
+            link.leftAt = context.now;
         }
     }
 
@@ -72,6 +73,11 @@ final class Mesh {
             return;
         } else if (peer.isDirect()) {
             refuse(link, "direct peers stay outside the mesh", false);
+        } else if (link.forbidsGraft(context.now)
+                && link.leftAt != Router.NEVER
+                && context.now - link.leftAt < SLACK_NANOS) {
+            // Each subscription of ours invites a GRAFT, so several may have crossed the PRUNE.
+            sendPrune(link, LEAVE_BACKOFF_SECONDS, false);
         } else if (link.forbidsGraft(context.now)) {
             scores.graftedEarly(link, context.now - link.backoffStart < EAGER_GRAFT_NANOS ? 2 : 1);
             sendPrune(link, BACKOFF_SECONDS, false);
