@@ -96,6 +96,39 @@ class ShutdownTest {
     }
 
     @Test
+    void closeHandsOverWritesOfEveryType() {
+        start(3, 1);
+        State own = pool.isolate(1).cluster(1).state().confirmedBy(0);
+        own.counter("visits").add(7);
+        own.set("hosts", Codec.TEXT).add("a");
+        own.register("mode", Codec.TEXT).set("on");
+        pool.run(ofSeconds(2)).heal();
+
+        close(1);
+
+        State other = pool.run(MINUTE).cluster(0).state();
+        assertEquals(7, other.counter("visits").value(), "the counter is lost");
+        assertTrue(other.set("hosts", Codec.TEXT).contains("a"));
+        assertEquals(List.of("on"), other.register("mode", Codec.TEXT).values());
+    }
+
+    @Test
+    void memberWithAStateFileWaitsForTheEndOfACut() {
+        pool = SimulatedClusters.of(3)
+                .seed(1)
+                .seeds(0)
+                .durable(node -> true)
+                .start()
+                .run(ofSeconds(10));
+        pool.isolate(1).after(ofSeconds(18), pool::heal);
+        write(1, 1);
+
+        pool.await(pool.cluster(1).leave(), MINUTE);
+
+        assertEquals(1, map(0).size(), "the write is lost");
+    }
+
+    @Test
     void closeWithoutGoodbyeHandsWritesOverAndLooksLikeAFailure() {
         start(3, 1);
         write(1, 2000);

@@ -121,6 +121,25 @@ class ShortLivedKeysTest {
     }
 
     /** The member that sees both versions loses its disk, and the writer restarts. An old state file then returns. */
+    @Test
+    void valueStaysHiddenFromAMemberThatWasCutOffWithIt() {
+        start(100);
+        takeRoom(true);
+        pool.isolate(0);
+        await(map(1).put("k", "for good"));
+        pool.run(ofSeconds(5));
+        await(map(0).put("k", "for a while", ofMinutes(20)));
+
+        pool.heal().isolate(2).run(ofMinutes(2));
+        // Tombstones would otherwise wait for the silent member.
+        await(pool.cluster(0).forceLeave("n2", true));
+        pool.run(ofHours(2)).heal();
+        await(pool.cluster(2).join("n0"));
+        pool.run(ofMinutes(2));
+
+        running.forEach(node -> assertNull(map(node).get("k")));
+    }
+
     private void hideAnUnseenValue(boolean needsRoom) {
         start(100);
         takeRoom(needsRoom);
