@@ -62,7 +62,7 @@
             <sourceFileInclude>dev/hearsay/node/NodeCluster.java</sourceFileInclude>
             <sourceFileInclude>dev/hearsay/node/package-info.java</sourceFileInclude>
           </sourceFileIncludes>
-          <!-- Protected members are for the drivers. They name records of excluded packages, on which JDK 17's tool crashes. -->
+          <!-- Protected members are for the drivers. -->
           <show>public</show>
         </configuration>
       </plugin>
