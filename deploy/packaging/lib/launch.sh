@@ -109,6 +109,7 @@ launch() {
     fi
 
     _hs_command=${1:-}
+    _hs_log_errors=-Xlog:all=error,cds=off,aot=off:stderr
     if [ "$_hs_command" = agent ] && [ "$_hs_linked" -nt "$_hs_jar" ] && may_link; then _hs_archive=$_hs_linked; fi
     # With -jar, Java indexes the jar to read its manifest. A short command needs nothing from there.
     case "${*:-} " in
@@ -135,7 +136,7 @@ launch() {
             [ -e /etc/ld.so.cache ] && set -- -XX:TrimNativeHeapInterval=30000 "$@"
             # These two must start quickly, and their standard output is not for the JVM's own messages.
             [ "$_hs_command" = agent ] || set -- -XX:TieredStopAtLevel=1 -XX:ArchiveRelocationMode=0 \
-                -Xlog:disable -Xlog:all=error:stderr -XX:+DisplayVMOutputToStderr "$@"
+                -Xlog:disable "$_hs_log_errors" -XX:+DisplayVMOutputToStderr "$@"
             ;;
         demo)
             # It passes its options on to its agents.
@@ -178,7 +179,8 @@ launch() {
             fail "Java refuses HEARSAY_OPTS: $_hs_complaint"
     fi
     [ "$_hs_command" = sim ] || set -- -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions "$@"
-    [ -s "$_hs_archive" ] && set -- -XX:SharedArchiveFile="$_hs_archive" -Xlog:disable -Xlog:all=error:stderr "$@"
+    # An archive does not fit a heap above 32 GB, or ZGC. Java then starts without it, which is no error.
+    [ -s "$_hs_archive" ] && set -- -XX:SharedArchiveFile="$_hs_archive" -Xlog:disable "$_hs_log_errors" "$@"
     [ -t 1 ] && set -- -Dhearsay.terminal=true "$@"
     [ -t 2 ] && set -- -Dhearsay.terminal.err=true "$@"
 
