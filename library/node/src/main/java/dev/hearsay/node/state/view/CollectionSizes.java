@@ -6,6 +6,7 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
 import java.util.Comparator;
 import java.util.NavigableMap;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
@@ -26,13 +27,17 @@ public final class CollectionSizes {
     private static final long NEVER = Long.MAX_VALUE;
 
     /** When a key expires, in milliseconds since 1970. The key is null only in a search, and then stands behind all keys. */
-    private record End(long millis, @Nullable EntryId key) {}
+    private record End(long millis, @Nullable EntryId key) implements Comparable<End> {
+        @Override
+        public int compareTo(End other) {
+            return millis != other.millis
+                    ? Long.compare(millis, other.millis)
+                    : Objects.compare(key, other.key, Comparator.nullsLast(Comparator.<EntryId>naturalOrder()));
+        }
+    }
 
     private record Size(int keys, TreePSet<End> ends) {
-        static final Size EMPTY = new Size(
-                0,
-                TreePSet.empty(Comparator.comparingLong(End::millis)
-                        .thenComparing(End::key, Comparator.nullsLast(Comparator.naturalOrder()))));
+        static final Size EMPTY = new Size(0, TreePSet.empty());
 
         Size plus(End end) {
             return end.millis == ABSENT ? this : new Size(keys + 1, end.millis == NEVER ? ends : ends.plus(end));
