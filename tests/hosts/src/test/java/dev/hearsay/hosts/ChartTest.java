@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import com.fasterxml.jackson.core.JacksonException;
 import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.ConfigSource;
 import dev.hearsay.agent.config.Setting;
@@ -35,6 +34,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.JacksonException;
 
 /** The Helm chart, and the plain manifests that are rendered from it. */
 @Execution(ExecutionMode.CONCURRENT)
