@@ -45,6 +45,15 @@ class ScoresTest {
         assertEquals(Standing.NO_MESH, script.explain("b").standing());
     }
 
+    @Test
+    void earlyGraftsCountOnlyOnTheWorstTopic() {
+        List<String> topics = List.of("v", "w", "x", "y", "z");
+        topics.forEach(topic -> run("join " + topic));
+        run("connect a on v w x y z");
+        topics.forEach(topic -> run("a: prune " + topic + " 20", "a: graft " + topic));
+        assertEquals(0, script.explain("a").score(), 1e-9, "early grafts add up across topics");
+    }
+
     /** When we are overloaded, answers come too late through no fault of the neighbor. */
     @Test
     void brokenPromisesEndGossipButNeverGraylist() {
