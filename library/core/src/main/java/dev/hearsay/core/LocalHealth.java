@@ -131,7 +131,7 @@ public final class LocalHealth {
             HealthReason cause =
                     ofUnsent > ofLag ? HealthReason.UNSENT : collection ? HealthReason.COLLECTION : HealthReason.LAG;
             raise(Math.max(ofLag, ofUnsent), cause, now);
-            budget.onLag(Math.max(ofLag, ofUnsent), now);
+            budget.onLag(Math.max(ofLag, ofUnsent), load.lagNanos(), now);
         }
         if (load.lagNanos() >= config.probeTimeoutNanos() / AWAY) {
             pause(load, now, out);

@@ -10,6 +10,7 @@ package dev.hearsay.core;
  *
  * <p>A kind of work may go on while it has spent less than is left, so no kind takes more than half (Choudhury and Hahne's
  * dynamic thresholds). A kind that owes nothing may always go once, and pays that off in the next seconds. That is the floor.
+ * Whole seconds in which the node did not get to run pay nothing, so the floor follows even a lag of many seconds.
  */
 public final class WorkBudget {
     /** The kinds of optional work, each with its cost. */
@@ -20,8 +21,8 @@ public final class WorkBudget {
         HELPERS(8),
         /** A second opinion, a reminder, or the probe of a member that another's list has as suspect or dead. */
         CHECK_OF_SUSPECT(4),
-        /** A comparison of member lists ahead of the periodic one. */
-        COMPARISON(16),
+        /** A comparison of member lists ahead of the periodic one: two streams, and a scan of the list at each end. */
+        COMPARISON(48),
         /** A round of gossip ahead of the tick. */
         FORWARDING(3),
         /** One relay that is asked for a tunnel. */
@@ -30,8 +31,10 @@ public final class WorkBudget {
         PING(2),
         /** A seed's mail about a newcomer. */
         INTRODUCTION(16),
+        /** A join through a further seed while another is under way or has succeeded, or through a stranger. */
+        EXTRA_JOIN(16),
         /** A starting member's first question to another, while a few are open. */
-        QUESTION(8);
+        QUESTION(16);
 
         private final int cost;
 
@@ -43,7 +46,7 @@ public final class WorkBudget {
     /** A node without lag may spend 2 to this power in a second. Forwarding in a LAN takes at most a quarter of it. */
     private static final int FULL = 11;
 
-    /** The same for the lowest allowance, which lets a search for a tunnel ask one relay each second. */
+    /** The same for the lowest allowance, which pays for the dearest work in 24 s. */
     private static final int LEAST = 1;
 
     private static final long SECOND = 1_000_000_000L;
@@ -70,7 +73,8 @@ public final class WorkBudget {
     }
 
     /** Takes a measurement of severity 1 to 3. Only the worst of each second counts. */
-    void onLag(int severity, long now) {
+    void onLag(int severity, long lagNanos, long now) {
+        second = Math.max(second, Math.min(second + lagNanos / SECOND, Math.floorDiv(now, SECOND) - 1));
         advance(now);
         if (severity > worstSeverity) {
             halvings = Math.min(FULL - LEAST, halvings + 2 * (severity - worstSeverity));

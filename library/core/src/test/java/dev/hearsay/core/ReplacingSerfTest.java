@@ -77,7 +77,7 @@ class ReplacingSerfTest {
     }
 
     @Test
-    void exchangesAreFullAfterOneWithoutALineage() {
+    void exchangesCarryTheLineageAfterOneWithoutIt() {
         OwnLineage lineage = settled(1, 0);
 
         IntStream.range(0, 3).forEach(round -> assertTrue(lineage.takeNews()));

@@ -32,7 +32,7 @@ class WorkBudgetTest {
 
     @Test
     void onePauseCountsOnceAndIsForgottenSecondBySecond() {
-        IntStream.range(0, 100).forEach(timer -> budget.onLag(3, 0));
+        IntStream.range(0, 100).forEach(timer -> budget.onLag(3, SECOND / 2, 0));
 
         assertEquals(
                 List.of(8, 8, 16, 32, 64, 128, 256, 512, 512),
@@ -45,13 +45,24 @@ class WorkBudgetTest {
     @EnumSource
     void lastingLagLeavesEachKindALittleWhateverTheOthersTake(Work work) {
         int taken = 0;
-        for (int second = -10; second < 40; second++) {
-            budget.onLag(1, second * SECOND);
+        for (int second = -10; second < 120; second++) {
+            budget.onLag(1, SECOND / 8, second * SECOND);
             for (Work other : Work.values()) {
                 int now = takeAll(other, second);
                 taken += other == work && second >= 0 ? now : 0;
             }
         }
-        assertTrue(taken >= 5 && taken <= 40, taken + " in 40 s");
+        assertTrue(taken >= 5 && taken <= 120, taken + " in 120 s");
+    }
+
+    @Test
+    void secondsWithoutATurnPayForNothing() {
+        int taken = 0;
+        for (int second = -40; second < 160; second += 4) {
+            budget.onLag(3, 4 * SECOND, second * SECOND);
+            int now = takeAll(Work.HELPERS, second);
+            taken += second >= 0 ? now : 0;
+        }
+        assertEquals(10, taken, "one in four turns");
     }
 }

@@ -460,6 +460,11 @@ final class NodeDriver implements NodeLoop, Outbox {
         });
     }
 
+    @Override
+    public boolean awaitsJoinReply(Address seed) {
+        return client.awaitsJoinReply(seed);
+    }
+
     /** Abandons a join, and fails the stream that it has opened. */
     @Override
     public void abandonJoin(long join) {

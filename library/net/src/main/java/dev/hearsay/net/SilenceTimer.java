@@ -48,9 +48,14 @@ final class SilenceTimer {
         }
     }
 
+    /** Takes a time in which this side has kept the peer waiting off the peer's silence. */
+    void excuse(long nanos) {
+        progressAt += nanos;
+    }
+
     /** Sends a message, whose bytes count as the kernel takes them. */
     ChannelFuture write(Channel channel, byte[] message) {
-        if (message.length > SEND_BUFFER_BYTES) {
+        if (message.length > SEND_BUFFER_BYTES && channel.isOpen()) {
             channel.config().setOption(ChannelOption.SO_SNDBUF, SEND_BUFFER_BYTES);
         }
         if (TlsGate.of(channel) != null) {

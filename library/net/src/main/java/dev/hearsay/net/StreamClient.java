@@ -88,6 +88,15 @@ final class StreamClient {
         }
     }
 
+    /** See {@link NodeDriver#awaitsJoinReply}. */
+    boolean awaitsJoinReply(Address seed) {
+        return open.values().stream()
+                .anyMatch(each -> each.join != NodeDriver.NO_JOIN
+                        && each.to.equals(seed)
+                        && each.channel != null
+                        && each.channel.isActive());
+    }
+
     /** Fails the streams of that join. */
     void cancel(long number) {
         for (Outgoing outgoing : new ArrayList<>(open.values())) {
@@ -194,7 +203,9 @@ final class StreamClient {
                 connecting.channel().close();
             } else if (request instanceof StreamMessage.PushPull) {
                 // Only once connected, so that a seed that does not answer holds up no other push/pull.
+                long queuedAt = System.nanoTime();
                 pushPulls.add(() -> {
+                    silence.excuse(System.nanoTime() - queuedAt);
                     begun = !ended;
                     return begun && ask(connecting.channel());
                 });

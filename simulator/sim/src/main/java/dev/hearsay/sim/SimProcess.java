@@ -8,8 +8,10 @@ import dev.hearsay.core.Outbox;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Timer;
 import dev.hearsay.core.detector.TcpPeers;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,9 @@ final class SimProcess implements Outbox {
     // Held streams of both directions, in the order in which an ending process closes them.
     private final Map<Long, Stream> held = new LinkedHashMap<>();
     private long lastStream = Node.ACCEPTED_STREAMS;
+
+    /** The streams of its joins, some of which may have ended. */
+    final List<Stream> joins = new ArrayList<>();
 
     /** Null over UDP. */
     @Nullable TcpPeers<TcpNetwork.Pipe> tcpPeers;
@@ -111,6 +116,10 @@ final class SimProcess implements Outbox {
     public void open(long stream, Address to, StreamMessage request) {
         Stream opened = new Stream(engine, this, stream, to, engine.carry(node, engine.at(to), request));
         opened.limit();
+        if (request instanceof StreamMessage.PushPull pushPull && pushPull.join()) {
+            joins.removeIf(Stream::isAnswered);
+            joins.add(opened);
+        }
         if (engine.tcp().enabled()) {
             engine.tcp().onStream(this, to, request);
         }

@@ -89,6 +89,14 @@ final class Stream {
         return opener.node();
     }
 
+    boolean isAnswered() {
+        return answered;
+    }
+
+    boolean awaitsReplyFrom(Address acceptor) {
+        return connected && !answered && address.equals(acceptor);
+    }
+
     /** Schedules the opener's timeout. */
     void limit() {
         SimNode from = opener.node();

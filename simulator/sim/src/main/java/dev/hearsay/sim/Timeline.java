@@ -120,6 +120,12 @@ public final class Timeline {
         return process == null ? null : process.reply;
     }
 
+    /** Returns whether the machine's process has a connection to that seed, and waits for the reply to its join. */
+    public boolean awaitsJoinReply(SimNode node, Address seed) {
+        SimProcess process = node.process();
+        return process != null && process.joins.stream().anyMatch(join -> join.awaitsReplyFrom(seed));
+    }
+
     /** Adds a TCP load balancer that passes each stream to the chosen machine, and returns its address. */
     public Address addBalancer(Supplier<SimNode> choice) {
         return engine().addBalancer(choice);

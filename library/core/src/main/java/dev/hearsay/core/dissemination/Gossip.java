@@ -185,12 +185,13 @@ public final class Gossip {
         }
     }
 
-    /** Sends each live member its packet. */
+    /** Sends each live member its packet, unless that is empty. */
     void mailToAll(Function<Member, List<Message>> parts, Outbox out) {
         for (int i = 0; i < table.live(); i++) {
             Member member = table.at(i);
-            if (!member.name().equals(self)) {
-                sendTo(member, parts.apply(member), out);
+            List<Message> packet = member.name().equals(self) ? List.of() : parts.apply(member);
+            if (!packet.isEmpty()) {
+                sendTo(member, packet, out);
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.hearsay.core.dissemination;
 
+import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.NodeContext;
 import dev.hearsay.core.membership.Peers.Ability;
 
@@ -14,21 +15,26 @@ final class MembersWithoutWaves {
 
     MembersWithoutWaves(NodeContext node) {
         this.node = node;
+        node.table().onPut(member -> anyLive |= known && member.state().live() && lacksWaves(member));
     }
 
-    /** Returns whether such a member is live. The answer stands until {@link #forget}, because it takes a scan. */
+    /** Returns whether such a member is live. A yes stands until {@link #forget}, because only a scan can take it back. */
     boolean isAnyLive() {
         if (!known) {
             known = true;
             anyLive = false;
             for (int i = 0; !anyLive && i < node.table().live(); i++) {
-                anyLive = !node.peers().can(node.table().at(i), Ability.WAVES);
+                anyLive = lacksWaves(node.table().at(i));
             }
         }
         return anyLive;
     }
 
+    private boolean lacksWaves(Member member) {
+        return !node.peers().can(member, Ability.WAVES);
+    }
+
     void forget() {
-        known = false;
+        known &= !anyLive;
     }
 }

@@ -171,6 +171,13 @@ public final class Waves implements Rumors {
         return due;
     }
 
+    /** Mails a change of this node to the members that take no part in waves. */
+    public void mailToSerf(Member self, Message change, Outbox out) {
+        if (mails(self)) {
+            gossip.mailToAll(member -> node.peers().can(member, Ability.WAVES) ? List.of() : List.of(change), out);
+        }
+    }
+
     /** Mails a change of this node to all members. */
     public void mailToAll(Message change, Outbox out) {
         List<Message> marked = List.of(MARK, change);

@@ -32,7 +32,7 @@ public interface MergeRule {
         return Bytes.EMPTY;
     }
 
-    /** Returns whether the next periodic exchange should be a full one, and counts it. */
+    /** Returns whether an exchange must carry the lineage even if the digests agree, and counts it. */
     default boolean takeNews() {
         return false;
     }

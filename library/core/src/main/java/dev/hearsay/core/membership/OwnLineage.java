@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Clusters that merge keep the ids of both. Until {@link #begin} the node has no lineage, like a member of Serf.
  */
 public final class OwnLineage implements MergeRule {
-    /** A digest does not cover the lineage, so a change is passed on in so many full exchanges. That reaches most members. */
+    /** A digest does not cover the lineage, so a change is passed on in so many exchanges. That reaches most members. */
     private static final int NEWS_ROUNDS = 3;
 
     /** The node's shared state. */
@@ -154,6 +154,10 @@ public final class OwnLineage implements MergeRule {
 
     @Override
     public boolean takeNews() {
+        if (stage() == Stage.STARTING && hasMetStarters) {
+            // Its lineage matters only if it bootstraps. Otherwise it takes that of a ready member.
+            return false;
+        }
         boolean news = state != null && (!hasMet || newsRounds > 0);
         newsRounds = Math.max(0, newsRounds - 1);
         return news;
@@ -244,6 +248,7 @@ public final class OwnLineage implements MergeRule {
     private void merge(Lineage own, Lineage theirs) {
         boolean joins = isNewTo(own, theirs) && !isNewTo(theirs, own);
         boolean admits = isNewTo(theirs, own) && !isNewTo(own, theirs);
+        newsRounds = joins && hasMetStarters && !hasMet ? 0 : newsRounds;
         Lineage first = joins ? theirs : own;
         Lineage second = admits ? own : theirs;
         ids = first.ids().union(second.ids());

@@ -2,6 +2,7 @@ package dev.hearsay.core.membership;
 
 import dev.hearsay.core.Fnv;
 import dev.hearsay.core.Prng;
+import java.util.function.Consumer;
 
 /**
  * A member table that keeps the sum of a hash of each member, so that two nodes can compare their lists in eight bytes.
@@ -17,9 +18,16 @@ public final class SummedTable extends ForwardingMemberTable {
     /** The sums of the most parts that have been asked for. */
     private int[] finest = new int[0];
 
+    private Consumer<Member> watcher = _ -> {};
+
     /** Wraps a table, which from then on may be changed only through this one. */
     public SummedTable(MemberTable table) {
         super(table);
+    }
+
+    /** Sets who sees each member that is stored from now on. */
+    public void onPut(Consumer<Member> action) {
+        watcher = action;
     }
 
     /** Returns a count that grows whenever a member fails, leaves or is forgotten. */
@@ -78,6 +86,7 @@ public final class SummedTable extends ForwardingMemberTable {
         }
         gone += member.state().live() ? 0 : 1;
         super.put(member);
+        watcher.accept(member);
     }
 
     @Override

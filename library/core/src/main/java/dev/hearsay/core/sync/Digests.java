@@ -2,7 +2,9 @@ package dev.hearsay.core.sync;
 
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.StreamMessage.Digest;
+import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.SummedTable;
+import java.util.function.Predicate;
 
 /**
  * Finds out in a few bytes whether two member lists differ, and where. A hash of the name splits the members into parts,
@@ -54,12 +56,26 @@ final class Digests {
         Bytes own = encode(table.sums(parts));
         byte[] bits = new byte[parts / Byte.SIZE];
         for (int i = 0; i < own.length(); i++) {
-            int part = i / Integer.BYTES;
             if (own.at(i) != remote.parts().at(i)) {
-                bits[part / Byte.SIZE] |= (byte) (1 << part % Byte.SIZE);
+                set(bits, i / Integer.BYTES);
             }
         }
         return Bytes.adopt(bits);
+    }
+
+    /** Returns those bits, which may be empty, with the bits for the selected members set as well. */
+    Bytes including(Bytes bits, Predicate<Member> selected) {
+        byte[] all = bits.length() == 0 ? new byte[parts(table.size()) / Byte.SIZE] : bits.toArray();
+        for (int i = 0; i < table.live(); i++) {
+            if (selected.test(table.at(i))) {
+                set(all, SummedTable.part(table.at(i).name(), all.length * Byte.SIZE));
+            }
+        }
+        return Bytes.adopt(all);
+    }
+
+    private static void set(byte[] bits, int part) {
+        bits[part / Byte.SIZE] |= (byte) (1 << part % Byte.SIZE);
     }
 
     /** Returns whether the bit for that member's part is set. */

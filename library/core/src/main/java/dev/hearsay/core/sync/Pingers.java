@@ -3,6 +3,7 @@ package dev.hearsay.core.sync;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.Outbox;
+import dev.hearsay.core.WorkBudget.Work;
 import dev.hearsay.core.membership.MemberTable;
 import dev.hearsay.core.membership.Membership;
 import dev.hearsay.core.membership.NodeContext;
@@ -65,7 +66,8 @@ public final class Pingers {
         if (isWatching()
                 && (!hasTried || now - triedAt >= node.config().protocolPeriodNanos())
                 && !isListed(stranger)
-                && node.admission().reaches(stranger)) {
+                && node.admission().reaches(stranger)
+                && node.affords(Work.EXTRA_JOIN, now)) {
             hasTried = true;
             triedAt = now;
             antiEntropy.rejoin(JOIN, stranger, true, out);

@@ -37,6 +37,9 @@ final class Sample {
     /** The most seeds that displace elders. A guess. */
     private static final int MAX_SEEDS = 16;
 
+    /** A waiting member's pause between two draws, for each member, because a draw reads the whole list: 10 s among 1,000. */
+    private static final long PACE_NANOS = 10_000_000;
+
     /**
      * A listed member, decoded once, because a mass start changes the list a thousand times.
      *
@@ -50,6 +53,7 @@ final class Sample {
     private final FeatureContext context;
     private Map<String, Candidate> decoded = new HashMap<>();
     private long version = -1;
+    private long drawnAt;
     private Set<String> joined = Collections.emptySet();
 
     /** The addresses of the seeds that count as answered. Those that were members already have had no join. */
@@ -64,19 +68,32 @@ final class Sample {
         this.context = context;
     }
 
-    /** Follows the member list, and returns whether that list or the seeds have changed. */
-    boolean update(List<SeedOutcome> seeds) {
+    /**
+     * Follows the member list, and returns whether that list or the seeds have changed.
+     *
+     * @param waiting whether this member only waits for others, so that changes beyond its sample are not urgent
+     */
+    boolean update(List<SeedOutcome> seeds, boolean waiting) {
         Set<String> admitting = joinedAddresses(seeds.stream().filter(SeedOutcome::tried));
         Set<String> known = joinedAddresses(seeds.stream());
         PublishedView view = context.loop().snapshot();
-        if (version == view.version() && admitting.equals(joined) && known.equals(answering)) {
+        long now = context.loop().nanoTime();
+        boolean recent = waiting && older == MAX_MEMBERS && now - drawnAt < PACE_NANOS * view.live() && isCurrent();
+        if ((recent || version == view.version()) && admitting.equals(joined) && known.equals(answering)) {
             return false;
         }
+        drawnAt = now;
         version = view.version();
         joined = admitting;
         answering = known;
         draw(candidates(view), decode(view.self()));
         return true;
+    }
+
+    /** Returns whether none of the members that this one may ask has changed since the draw. */
+    private boolean isCurrent() {
+        return Stream.concat(members.stream(), Stream.ofNullable(neighbor))
+                .allMatch(member -> member.equals(context.loop().member(member.name())));
     }
 
     private static Set<String> joinedAddresses(Stream<SeedOutcome> seeds) {

@@ -47,7 +47,7 @@ final class Survey {
     private static final long WIDEN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** So many first questions may be open however late this member is. More would only lengthen its queue. */
-    private static final int FEW_QUESTIONS = 4;
+    private static final int FEW_QUESTIONS = 2;
 
     /** The pause after a failure or an unchanged answer is a share of the search so far, within these bounds. */
     private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -126,7 +126,7 @@ final class Survey {
      */
     void update(List<SeedOutcome> seeds, boolean blocked) {
         metAt = sample.members().isEmpty() ? loop.nanoTime() : metAt;
-        if (sample.update(seeds)) {
+        if (sample.update(seeds, latecomer)) {
             Set<String> kept =
                     withNeighbor(sample.members()).map(Member::name).collect(Collectors.toCollection(TreeSet::new));
             List.copyOf(contacts.values()).stream()
@@ -269,11 +269,15 @@ final class Survey {
     private void askMore(long most) {
         long room = most;
         for (Member member : wanted()) {
-            if (contacts.containsKey(member.name())
-                    || (room-- > 0 && (firstAnswersDue() < FEW_QUESTIONS || loop.affords(Work.QUESTION)))) {
+            if (contacts.containsKey(member.name()) || (room-- > 0 && affordsQuestion())) {
                 ask(member);
             }
         }
+    }
+
+    /** A latecomer's first two questions are all that it needs, unless others are late. */
+    private boolean affordsQuestion() {
+        return (latecomer ? contacts.size() : firstAnswersDue()) < FEW_QUESTIONS || loop.affords(Work.QUESTION);
     }
 
     /** Keeps a question open at the whole sample from now on, as fast as this member can afford. */

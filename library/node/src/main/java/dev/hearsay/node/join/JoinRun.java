@@ -5,6 +5,7 @@ import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.StreamFailure;
+import dev.hearsay.core.WorkBudget.Work;
 import dev.hearsay.core.dissemination.Gossip;
 import dev.hearsay.core.membership.Call;
 import dev.hearsay.node.feature.NodeLifecycle;
@@ -17,8 +18,10 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Each join moves two whole member lists, so a run of the standing search {@linkplain #spare spares} its seeds. It
  * begins with one address, whose reply names most others. A large cluster always has addresses that are no live member's,
  * such as those of members that have just left. So a member that has found its large cluster joins only one of them for
- * each seed, at random. The other members' rounds cover the rest.
+ * each seed, at random, and a newcomer none after its first. The other members' rounds cover the rest.
  */
 final class JoinRun {
     /** The least time for a look-up. A guess: DNS servers may be much slower than members. */
@@ -49,6 +52,9 @@ final class JoinRun {
 
     /** After this time, further addresses are tried beside the silent ones. A guess. */
     private static final Duration PATIENCE = Duration.ofMillis(500);
+
+    /** The same for an address that has accepted the connection. Its member is more likely busy than hung. A guess. */
+    private static final Duration PATIENCE_IF_ACCEPTED = Duration.ofSeconds(2);
 
     /** The most attempts at once, for a join that begins with few. A guess. */
     private static final int MAX_ATTEMPTS = 64;
@@ -66,7 +72,7 @@ final class JoinRun {
     private final List<List<@Nullable SeedOutcome>> results = new ArrayList<>();
 
     private final List<Boolean> lookedUp = new ArrayList<>();
-    private final Set<Long> attempts = new HashSet<>();
+    private final Map<Long, Attempt> attempts = new HashMap<>();
     /** Addresses that wait for an attempt to end. */
     private final Deque<Runnable> waiting = new ArrayDeque<>();
 
@@ -83,7 +89,7 @@ final class JoinRun {
     private int room = Integer.MAX_VALUE;
 
     private @Nullable Sparing sparing;
-    /** Whether the run waits to learn if the large cluster that it has joined has a ready member. */
+    /** Whether the run waits for its budget, or to learn if the large cluster that it has joined has a ready member. */
     private boolean resting;
 
     private boolean widening;
@@ -91,7 +97,10 @@ final class JoinRun {
     private Call call = Call.SEED;
     private Predicate<Address> repeats = address -> false;
 
-    private record Sparing(Predicate<Address> needless, NodeLifecycle lifecycle, Prng random) {}
+    private record Attempt(Address address, long since) {}
+
+    /** @param arriving whether the member was not yet ready when the run began */
+    private record Sparing(Predicate<Address> needless, NodeLifecycle lifecycle, Prng random, boolean arriving) {}
 
     /**
      * Prepares a join; {@link #start} begins it.
@@ -133,7 +142,7 @@ final class JoinRun {
      * @param needless which addresses count as joined when their turn comes
      */
     void spare(Predicate<Address> needless, NodeLifecycle lifecycle, Prng random) {
-        sparing = new Sparing(needless, lifecycle, random);
+        sparing = new Sparing(needless, lifecycle, random, lifecycle.phase().arriving());
         room = 1;
     }
 
@@ -150,7 +159,7 @@ final class JoinRun {
     /** Gives up what is still under way; {@code onDone} is not called any more. */
     void abandon() {
         end();
-        for (long attempt : new ArrayList<>(attempts)) {
+        for (long attempt : new ArrayList<>(attempts.keySet())) {
             loop.abandonJoin(attempt);
         }
     }
@@ -198,20 +207,23 @@ final class JoinRun {
             widening = true;
             loop.schedule(this::widen, PATIENCE.toNanos());
             if (room < FEW) {
-                loop.schedule(this::endHeadStart, HEAD_START.toNanos());
+                loop.schedule(() -> grow(FEW), HEAD_START.toNanos());
             }
         }
         finishIfComplete();
     }
 
-    private void endHeadStart() {
-        room = Math.max(room, FEW);
-        next();
-    }
-
     private void widen() {
         widening = false;
-        room = Math.min(room + FEW, MAX_ATTEMPTS);
+        grow(Math.min(room + FEW, MAX_ATTEMPTS));
+    }
+
+    /** Makes room for so many attempts, unless a busy seed is about to answer. More joins would only add to the load. */
+    private void grow(int most) {
+        boolean awaitsBusySeed = attempts.values().stream()
+                .anyMatch(each -> loop.nanoTime() - each.since < PATIENCE_IF_ACCEPTED.toNanos()
+                        && loop.awaitsJoinReply(each.address));
+        room = awaitsBusySeed ? room : Math.max(room, most);
         next();
     }
 
@@ -222,12 +234,24 @@ final class JoinRun {
         } else if (address.equals(loop.snapshot().self().address())) {
             results.get(index)
                     .set(slot, new SeedOutcome(JoinResult.Seed.self(text, address.toString()), SeedAnswer.SELF, true));
-        } else if (sampled.contains(index) && hasFoundCluster()) {
+        } else if (hasSampled(index) && hasFoundCluster()) {
             // It has not answered, so it must not count toward a majority.
             results.get(index).set(slot, SeedOutcome.untried(text, address, SeedAnswer.ABSENT));
+        } else if (isExtra() && !loop.affords(Work.EXTRA_JOIN)) {
+            waiting.addFirst(() -> attempt(index, slot, address));
+            rest();
         } else {
             join(address, call == Call.ROUTINE, outcome -> answered(index, slot, address, outcome, 1));
         }
+    }
+
+    private boolean hasSampled(int index) {
+        return sparing != null && sparing.arriving ? !sampled.isEmpty() : sampled.contains(index);
+    }
+
+    /** Returns whether only impatience asks for another join. A member that is late itself is the likely cause of that. */
+    private boolean isExtra() {
+        return sparing != null && (!attempts.isEmpty() || !sampled.isEmpty());
     }
 
     /** A long list is not enough: its members may all be new, and cut off from the ones with the data. */
@@ -238,12 +262,16 @@ final class JoinRun {
 
     private void onJoined(int index, int members, NodeLifecycle lifecycle) {
         if (members <= Gossip.MAIL) {
-            endHeadStart();
+            room = Math.max(room, FEW);
         } else if (sampled.add(index) && sampled.size() == 1 && lifecycle.phase() == Phase.SEARCHING) {
-            resting = true;
-            loop.schedule(this::resume, PATIENCE.toNanos());
+            rest();
             lifecycle.when(() -> !resting || hasFoundCluster(), this::resume);
         }
+    }
+
+    private void rest() {
+        resting = true;
+        loop.schedule(this::resume, PATIENCE.toNanos());
     }
 
     private void resume() {
@@ -263,7 +291,7 @@ final class JoinRun {
         };
         number[0] =
                 verify ? loop.rejoin(address, replay, onDone) : loop.join(address, callFor(address), replay, onDone);
-        attempts.add(number[0]);
+        attempts.put(number[0], new Attempt(address, loop.nanoTime()));
     }
 
     private Call callFor(Address address) {

@@ -71,10 +71,15 @@ final class DialedPath extends Path {
         if (needsRelay()) {
             links.paths.await(this);
             // A known relay gets as long as the direct dial.
-            if (relayed != null || !dialThroughRelay()) {
+            if ((relayed != null || !dialThroughRelay()) && !awaitsBusyMember(now)) {
                 links.paths.search(link);
             }
         }
+    }
+
+    /** A machine that has accepted the dial is in reach. Its member is probably busy, and relays would only add to its work. */
+    private boolean awaitsBusyMember(long now) {
+        return reading == null && direct != null && direct.accepted && now - dialedAt < REDIAL_NANOS;
     }
 
     private boolean needsRelay() {

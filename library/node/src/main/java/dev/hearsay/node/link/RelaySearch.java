@@ -89,15 +89,15 @@ final class RelaySearch {
             limit = STEP;
             asked = 0;
         }
-        List<String> candidates = probes.size() < limit ? candidates() : List.of();
-        for (int left = candidates.size(); left > 0 && probes.size() < limit; left--) {
+        // The budget comes first, because the choice of relays sorts all members.
+        List<String> candidates = probes.size() < limit && links.loop.affords(Work.TUNNEL) ? candidates() : List.of();
+        for (int left = candidates.size(); left > 0; left--) {
             String candidate = candidates.get(Math.floorMod(asked++, candidates.size()));
             if (!probes.containsKey(candidate)) {
-                if (!links.loop.affords(Work.TUNNEL)) {
-                    asked--;
+                new Probe(candidate).start(target);
+                if (probes.size() >= limit || !links.loop.affords(Work.TUNNEL)) {
                     return;
                 }
-                new Probe(candidate).start(target);
             }
         }
     }

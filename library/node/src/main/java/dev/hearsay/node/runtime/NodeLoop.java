@@ -145,6 +145,9 @@ public interface NodeLoop {
     /** Returns the list of what is wrong with the node; any thread. */
     ConditionList conditions();
 
+    /** Returns whether the machine at that address has accepted the stream of a join, whose reply is still due. */
+    boolean awaitsJoinReply(Address seed);
+
     /** Forgets a join. */
     void abandonJoin(long join);
 

@@ -246,6 +246,11 @@ final class VirtualLoop implements NodeLoop {
     }
 
     @Override
+    public boolean awaitsJoinReply(Address seed) {
+        return process.timeline().awaitsJoinReply(process.node(), seed);
+    }
+
+    @Override
     public void abandonJoin(long join) {
         joins.abandon(join);
     }

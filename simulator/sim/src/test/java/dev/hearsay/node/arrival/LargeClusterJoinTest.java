@@ -14,10 +14,12 @@ import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member of a large cluster joins few addresses, and misses no other members by that. */
@@ -51,7 +53,9 @@ class LargeClusterJoinTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"three addresses", "a name", "a name with strangers", "a load balancer"})
+    @ValueSource(
+            strings = {"three addresses", "a name", "a name with strangers", "addresses of strangers", "a load balancer"
+            })
     void a_newcomer_fetches_one_list(String seeds) {
         try (SimulatedClusters sim = cluster(40, 51, false)) {
             machines(41, 51).forEach(sim::restart);
@@ -60,6 +64,7 @@ class LargeClusterJoinTest {
                 case "three addresses" -> List.of(sim.address(0), sim.address(1), sim.address(2));
                 case "a name" -> List.of("members");
                 case "a name with strangers" -> List.of("all");
+                case "addresses of strangers" -> List.of(sim.address(0), sim.address(41), sim.address(42));
                 default -> List.of(sim.loadBalancer(() -> 7));
             };
             List<JoinResult> rounds = new ArrayList<>();
@@ -83,6 +88,61 @@ class LargeClusterJoinTest {
             newcomer.seeds(Seeds.of(sim.address(4), sim.address(0)));
 
             sim.await(newcomer.ready(), Duration.ofMillis(200));
+        }
+    }
+
+    /** A paused seed accepts the connection, like a busy one. */
+    @ParameterizedTest
+    @CsvSource({"1000, 0, 1200", "60000, 1, 2700"})
+    void a_newcomer_waits_two_seconds_for_a_busy_seed(int pausedMillis, int answeringSeed, int readyMillis) {
+        try (SimulatedClusters sim = cluster(40, 41, false)) {
+            sim.pause(0);
+            sim.after(Duration.ofMillis(pausedMillis), () -> sim.resume(0));
+            List<JoinResult> rounds = new ArrayList<>();
+            List<String> seeds = List.of(sim.address(0), sim.address(1), sim.address(2));
+
+            Cluster newcomer = sim.restart(40);
+            newcomer.seeds(new Seeds(seeds, ofSeconds(5), true, rounds::add));
+
+            sim.await(newcomer.ready(), Duration.ofMillis(readyMillis));
+            sim.await(() -> !rounds.isEmpty(), ofSeconds(10));
+            assertEquals(
+                    seeds.get(answeringSeed),
+                    rounds.getFirst().seeds().stream()
+                            .filter(JoinResult.Seed::joined)
+                            .findFirst()
+                            .orElseThrow()
+                            .seed());
+            assertEquals(1 + answeringSeed, rounds.getFirst().contacted());
+        }
+    }
+
+    /** A member refuses a newcomer's first choice until it has heard of the newcomer's seeds. */
+    @Test
+    void a_new_seed_becomes_known_without_whole_lists() {
+        try (SimulatedClusters sim = SimulatedClusters.of(66)
+                .tags(_ -> Map.of("labels", "x".repeat(380)))
+                .countStreams()
+                .start()) {
+            machines(64, 66).forEach(sim::crash);
+            machines(0, 64).forEach(machine -> sim.cluster(machine).seeds(Seeds.of(sim.address(0))));
+            sim.dns(_ -> List.of(20, 21, 22));
+            sim.run(ofMinutes(5));
+            sim.restart(64).seeds(Seeds.of("members"));
+            sim.await(sim.cluster(64).ready(), ofSeconds(5));
+            long before = sim.simulation().totals().streamBytes();
+
+            sim.run(ofMinutes(5));
+
+            long sentByEach = (sim.simulation().totals().streamBytes() - before) / 64;
+            assertTrue(sentByEach < 64 * 380, sentByEach + " bytes");
+            sim.dns(_ -> List.of(40, 41, 42));
+            Cluster second = sim.restart(65);
+            second.seeds(Seeds.of("members"));
+            sim.await(second.ready(), ofSeconds(5));
+            sim.run(ofSeconds(2));
+            // The news reaches most members. Without it, all three refuse.
+            assertTrue(Integer.parseInt(second.stats().get("hearsay.push_pulls_failed")) < 3);
         }
     }
 

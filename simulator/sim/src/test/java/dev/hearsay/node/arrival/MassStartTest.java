@@ -25,7 +25,7 @@ class MassStartTest {
 
     /** 50 ms for an input is a member's share of two cores among 1,000. */
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
+    @ValueSource(ints = {1, 2, 3, 5, 7, 8})
     void membersThatAreShortOfProcessorTimeAllBecomeReady(int seed) {
         try (SimulatedClusters pool = SimulatedClusters.of(MEMBERS)
                 .seed(seed)

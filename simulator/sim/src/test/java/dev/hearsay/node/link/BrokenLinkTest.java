@@ -81,6 +81,18 @@ class BrokenLinkTest {
         assertEquals(Optional.empty(), condition(4));
     }
 
+    @Test
+    void busyMemberThatHasAcceptedTheDialGetsNoTunnels() {
+        start(5, 1);
+        pool.pause(1);
+        CompletableFuture<?> call = echo(0, 1, 1);
+
+        pool.run(ofMillis(2500)).resume(1);
+
+        pool.await(call, ofSeconds(1));
+        assertEquals(1, figure(0, "links_opened"));
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void busyLinkReturnsToTheDirectPathWithoutLossOrReordering(long seed) {
