@@ -246,7 +246,7 @@ final class JoinRun {
     }
 
     private boolean hasSampled(int index) {
-        return sparing != null && sparing.arriving ? !sampled.isEmpty() : sampled.contains(index);
+        return (sparing != null && sparing.arriving) ? !sampled.isEmpty() : sampled.contains(index);
     }
 
     /** Returns whether only impatience asks for another join. A member that is late itself is the likely cause of that. */
