@@ -25,8 +25,10 @@ public final class WorkBudget {
         COMPARISON(48),
         /** A round of gossip ahead of the tick. */
         FORWARDING(3),
-        /** One relay that is asked for a tunnel. */
+        /** One relay that is asked for a tunnel, by a member that has found one before. */
         TUNNEL(2),
+        /** The same by any other member. It takes up to two new links, and overload is a likelier cause than a cut. */
+        FIRST_TUNNEL(16),
         /** The ping of a link that only waits for replies. */
         PING(2),
         /** A seed's mail about a newcomer. */

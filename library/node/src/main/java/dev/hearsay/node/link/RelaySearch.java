@@ -89,13 +89,14 @@ final class RelaySearch {
             limit = STEP;
             asked = 0;
         }
+        Work work = links.paths.relays().isEmpty() ? Work.FIRST_TUNNEL : Work.TUNNEL;
         // The budget comes first, because the choice of relays sorts all members.
-        List<String> candidates = probes.size() < limit && links.loop.affords(Work.TUNNEL) ? candidates() : List.of();
+        List<String> candidates = probes.size() < limit && links.loop.affords(work) ? candidates() : List.of();
         for (int left = candidates.size(); left > 0; left--) {
             String candidate = candidates.get(Math.floorMod(asked++, candidates.size()));
             if (!probes.containsKey(candidate)) {
                 new Probe(candidate).start(target);
-                if (probes.size() >= limit || !links.loop.affords(Work.TUNNEL)) {
+                if (probes.size() >= limit || !links.loop.affords(work)) {
                     return;
                 }
             }

@@ -2,6 +2,7 @@ package dev.hearsay.node.presence;
 
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Prng;
+import dev.hearsay.core.dissemination.Gossip;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.node.callback.Promises;
@@ -20,6 +21,9 @@ import java.util.concurrent.CompletableFuture;
 final class Briefings {
     /** About how many members tell a newcomer, and how many a stopping member tells. One would do without faults. */
     private static final int FANOUT = 8;
+
+    /** The same among more than {@value Gossip#MAIL} members, where a deploy would otherwise open hundreds of links a second. */
+    private static final int LARGE_FANOUT = 2;
 
     /** For the replies that a start or a shutdown waits for. */
     private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
@@ -45,7 +49,7 @@ final class Briefings {
         if (!member.state().live() || event instanceof Event.MemberReaped) {
             told.remove(member.name());
             toldEarly.remove(member.name());
-        } else if (!member.name().equals(context.name()) && isChosenFor(member)) {
+        } else if (!member.name().equals(context.name()) && isChosenFor(member, fanout())) {
             restarts.watch(member);
             if ((told.add(member.name()) || restarted) && stays(member)) {
                 tellLater(List.of(member.name()));
@@ -76,10 +80,18 @@ final class Briefings {
 
     /** Returns whether this member is among the few that look after another. Each member decides that on its own. */
     boolean isChosenFor(Member other) {
+        return isChosenFor(other, FANOUT);
+    }
+
+    private boolean isChosenFor(Member other, int among) {
         int live = context.loop().snapshot().live();
         long pair = ((long) context.name().hashCode() << Integer.SIZE)
                 ^ other.name().hashCode();
-        return live <= FANOUT || Math.floorMod(Prng.mix(pair), live) < FANOUT;
+        return live <= among || Math.floorMod(Prng.mix(pair), live) < among;
+    }
+
+    private int fanout() {
+        return context.loop().snapshot().live() > Gossip.MAIL ? LARGE_FANOUT : FANOUT;
     }
 
     /** Tells a member that is about to catch up with this one. */
@@ -92,7 +104,7 @@ final class Briefings {
         List<String> newest = context.loop().snapshot().members().stream()
                 .filter(this::stays)
                 .sorted(Comparator.comparingLong(Member::since).reversed())
-                .limit(FANOUT)
+                .limit(fanout())
                 .map(Member::name)
                 .toList();
         return tell(newest, SHORT_TIMEOUT);

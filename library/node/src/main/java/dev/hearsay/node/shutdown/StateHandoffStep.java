@@ -4,6 +4,7 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.core.dissemination.Gossip;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.StateKind;
@@ -140,7 +141,11 @@ final class StateHandoffStep {
                         seedsAsked != null && seedsAsked.isDone(),
                         offer == Offer.ENDED && core.hasNewCandidate()),
                 new Evidence.Others(
-                        statesOfOthers(), absent, absent && othersHaveEverything(), arrival.hasMissedCluster()));
+                        statesOfOthers(),
+                        absent,
+                        absent && othersHaveEverything(),
+                        arrival.hasMissedCluster(),
+                        loop.snapshot().live() > Gossip.MAIL));
     }
 
     /** A member that is stopping keeps nothing, and one that restarts may come back empty. */

@@ -47,7 +47,9 @@ enum Succession {
         return switch (search.offer()) {
             case NOT_MADE -> search.joining() && search.nanos() < (hasData ? JOIN_NANOS : REPLY_NANOS) ? WAIT : OFFER;
             case TRANSFERRING -> WAIT;
-            case UNANSWERED -> search.nanos() < SEARCH_AFTER_NANOS ? WAIT : SEARCH;
+            // Among many, an answer is late because members are busy, and a search would add to that.
+            case UNANSWERED ->
+                search.nanos() < SEARCH_AFTER_NANOS || known.others().many() ? WAIT : SEARCH;
             case ENDED -> hasData ? afterFailedOffer(known) : conclude(known);
         };
     }

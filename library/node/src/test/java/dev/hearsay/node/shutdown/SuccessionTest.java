@@ -26,6 +26,8 @@ class SuccessionTest {
             OFFER       | NONE               | NOT_MADE     |  1000 | ENDED              | joining
             WAIT        | VALUES             | UNANSWERED   |    49 | RUNNING            | ''
             SEARCH      | VALUES             | UNANSWERED   |    50 | RUNNING            | ''
+            WAIT        | VALUES             | UNANSWERED   |  9000 | RUNNING            | many
+            SEARCH      | VALUES             | ENDED        |     0 | RUNNING            | many
             WAIT        | VALUES             | TRANSFERRING | 60000 | STOPPING           | seedsAsked
             SEARCH      | UNCONFIRMED_WRITES | UNANSWERED   |    50 | ENDED              | seedsAsked
             SEARCH      | UNCONFIRMED_WRITES | UNANSWERED   |  9000 | SILENT             | seedsAsked
@@ -86,7 +88,12 @@ class SuccessionTest {
                         facts.remove("joining"),
                         facts.remove("seedsAsked"),
                         facts.remove("newCandidate")),
-                new Evidence.Others(states, facts.remove("absent"), facts.remove("current"), facts.remove("missed")));
+                new Evidence.Others(
+                        states,
+                        facts.remove("absent"),
+                        facts.remove("current"),
+                        facts.remove("missed"),
+                        facts.remove("many")));
         assertTrue(facts.stream().allMatch(String::isEmpty), "unknown facts: " + facts);
         return evidence;
     }
