@@ -218,11 +218,13 @@ final class JoinRun {
         grow(Math.min(room + FEW, MAX_ATTEMPTS));
     }
 
-    /** Makes room for so many attempts, unless a busy seed is about to answer. More joins would only add to the load. */
+    /** Makes room for so many attempts, unless a busy seed is about to answer a newcomer. More joins would only add to the load. */
     private void grow(int most) {
-        boolean awaitsBusySeed = attempts.values().stream()
-                .anyMatch(each -> loop.nanoTime() - each.since < PATIENCE_IF_ACCEPTED.toNanos()
-                        && loop.awaitsJoinReply(each.address));
+        boolean awaitsBusySeed = sparing != null
+                && sparing.arriving
+                && attempts.values().stream()
+                        .anyMatch(each -> loop.nanoTime() - each.since < PATIENCE_IF_ACCEPTED.toNanos()
+                                && loop.awaitsJoinReply(each.address));
         room = awaitsBusySeed ? room : Math.max(room, most);
         next();
     }
@@ -249,9 +251,9 @@ final class JoinRun {
         return (sparing != null && sparing.arriving) ? !sampled.isEmpty() : sampled.contains(index);
     }
 
-    /** Returns whether only impatience asks for another join. A member that is late itself is the likely cause of that. */
+    /** Returns whether only impatience asks for another join. A stopping member has no time for patience. */
     private boolean isExtra() {
-        return sparing != null && (!attempts.isEmpty() || !sampled.isEmpty());
+        return sparing != null && !sparing.lifecycle.phase().departing() && (!attempts.isEmpty() || !sampled.isEmpty());
     }
 
     /** A long list is not enough: its members may all be new, and cut off from the ones with the data. */

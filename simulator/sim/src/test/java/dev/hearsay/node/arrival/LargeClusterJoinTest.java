@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.Seeds;
@@ -114,6 +115,23 @@ class LargeClusterJoinTest {
                             .orElseThrow()
                             .seed());
             assertEquals(1 + answeringSeed, rounds.getFirst().contacted());
+        }
+    }
+
+    @Test
+    void a_stopping_member_does_not_wait_for_a_hung_seed() {
+        try (SimulatedClusters sim = cluster(1, 3, false)) {
+            sim.pause(0);
+            Cluster leaver = sim.restart(2);
+            leaver.lifecycle().bootstrap(Bootstrap.ALWAYS);
+            leaver.seeds(Seeds.of(sim.address(0), sim.address(1)));
+            sim.await(leaver.ready(), ofMinutes(1));
+            sim.await(leaver.state().confirmedBy(0).map("carts", Codec.TEXT).put("cart", "full"), ofSeconds(1));
+            Cluster successor = sim.restart(1);
+
+            var _ = leaver.shutdown();
+
+            sim.await(() -> successor.state().map("carts", Codec.TEXT).get("cart") != null, ofSeconds(1));
         }
     }
 
