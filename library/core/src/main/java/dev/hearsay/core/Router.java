@@ -17,7 +17,7 @@ final class Router implements Message.Receiver, Timer.Handler {
     void afterInput(long now, Outbox out) {
         node.waves.afterInput();
         node.queries.afterInput(out);
-        node.forwarding.afterInput(now, out);
+        node.forwarding.afterInput(node.health.budget().wouldAllow(Work.FORWARDING, now), now, out);
         node.gossip.tickIfNews(now, out);
         node.reconnects.afterInput(out);
     }

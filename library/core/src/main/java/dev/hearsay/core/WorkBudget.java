@@ -35,7 +35,7 @@ public final class WorkBudget {
         INTRODUCTION(16),
         /** A join through a further seed while another is under way or has succeeded, or through a stranger. */
         EXTRA_JOIN(16),
-        /** A starting member's first question to another, while a few are open. */
+        /** A starting member's first question to another while a few are open, or its next one after a failure. */
         QUESTION(16);
 
         private final int cost;
@@ -61,17 +61,20 @@ public final class WorkBudget {
 
     /** Returns whether the work may be done now, and charges for it if so. */
     public boolean allows(Work work, long now) {
+        boolean allowed = wouldAllow(work, now);
+        owed[work.ordinal()] += allowed ? work.cost : 0;
+        return allowed;
+    }
+
+    /** Returns the same without a charge. */
+    boolean wouldAllow(Work work, long now) {
         advance(now);
         int left = allowance();
         for (int each : owed) {
             left -= each;
         }
         int own = owed[work.ordinal()];
-        if (own > 0 && own >= left) {
-            return false;
-        }
-        owed[work.ordinal()] += work.cost;
-        return true;
+        return own == 0 || own < left;
     }
 
     /** Takes a measurement of severity 1 to 3. Only the worst of each second counts. */

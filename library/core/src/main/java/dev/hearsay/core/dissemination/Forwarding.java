@@ -139,12 +139,17 @@ public final class Forwarding {
 
     /** Schedules a round if the last input has brought something new to spread. */
     public void afterInput(long now, Outbox out) {
+        afterInput(true, now, out);
+    }
+
+    /** The same, but leaves the news to the tick if a round is not affordable. Even its timer would burden a late node. */
+    public void afterInput(boolean affordable, long now, Outbox out) {
         Message news = dissemination.pollMail();
         if (news != null && delay > 0 && pay(price, now)) {
             gossip.mail(news, out);
         }
         Arrival arrival = dissemination.pollArrived();
-        if (arrival == Arrival.NOTHING || delay == 0) {
+        if (arrival == Arrival.NOTHING || delay == 0 || !affordable) {
             return;
         }
         pause = delay;

@@ -41,6 +41,9 @@ public final class Waves implements Rumors {
     /** Bounds the packets of a member that keeps changing its metadata. A guess. */
     private static final int MAILS_PER_SECOND = 4;
 
+    /** With a fifth of all packets lost, one member in 125 misses all copies. */
+    private static final int COPIES_FOR_SERF = 3;
+
     private final NodeContext node;
     private final Dissemination dissemination;
     private final Gossip gossip;
@@ -171,9 +174,9 @@ public final class Waves implements Rumors {
         return due;
     }
 
-    /** Mails a change of this node to the members that take no part in waves. */
+    /** Mails a change of this node to the members that take no part in waves. No comparison repairs their losses in time. */
     public void mailToSerf(Member self, Message change, Outbox out) {
-        if (mails(self)) {
+        for (int copy = 0; copy < COPIES_FOR_SERF && mails(self); copy++) {
             gossip.mailToAll(member -> node.peers().can(member, Ability.WAVES) ? List.of() : List.of(change), out);
         }
     }

@@ -3,6 +3,7 @@ package dev.hearsay.core.membership;
 import dev.hearsay.core.Fnv;
 import dev.hearsay.core.Prng;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member table that keeps the sum of a hash of each member, so that two nodes can compare their lists in eight bytes.
@@ -18,7 +19,7 @@ public final class SummedTable extends ForwardingMemberTable {
     /** The sums of the most parts that have been asked for. */
     private int[] finest = new int[0];
 
-    private Consumer<Member> watcher = _ -> {};
+    private @Nullable Consumer<Member> watcher;
 
     /** Wraps a table, which from then on may be changed only through this one. */
     public SummedTable(MemberTable table) {
@@ -86,7 +87,9 @@ public final class SummedTable extends ForwardingMemberTable {
         }
         gone += member.state().live() ? 0 : 1;
         super.put(member);
-        watcher.accept(member);
+        if (watcher != null) {
+            watcher.accept(member);
+        }
     }
 
     @Override

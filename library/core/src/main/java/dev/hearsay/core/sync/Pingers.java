@@ -14,7 +14,7 @@ import dev.hearsay.core.membership.NodeContext;
  */
 public final class Pingers {
     /** Drivers number their joins from 1, so nobody waits for this one. */
-    private static final long JOIN = 0;
+    static final long JOIN = 0;
 
     /** A node that knows more members is in a mass start, where most pingers are strangers. A guess. */
     private static final int MAX_MEMBERS = 32;

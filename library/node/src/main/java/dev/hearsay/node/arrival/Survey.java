@@ -314,7 +314,8 @@ final class Survey {
 
     private void ask(Member member) {
         Contact contact = contacts.computeIfAbsent(member.name(), name -> new Contact(member));
-        if (contact.question != null) {
+        boolean hasFailed = contact.status != null && contact.answer == null;
+        if (contact.question != null || (hasFailed && !loop.affords(Work.QUESTION))) {
             return;
         }
         Status last = contact.answer;

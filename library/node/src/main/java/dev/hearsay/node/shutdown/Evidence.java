@@ -20,7 +20,7 @@ record Evidence(Own own, Search search, Others others) {
      * @param absent whether such a member misses pings
      * @param current whether one does, and each that may stay has shown this member's data since its last change
      * @param missed whether this member may never have met its cluster
-     * @param many whether so many members are live that an offer has enough to try
+     * @param many whether so many members are unsuspected that an offer has enough to try
      */
     record Others(Set<Presence> states, boolean absent, boolean current, boolean missed, boolean many) {}
 

@@ -6,6 +6,7 @@ import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.core.dissemination.Gossip;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.exchange.StateHandoff;
@@ -145,7 +146,15 @@ final class StateHandoffStep {
                         absent,
                         absent && othersHaveEverything(),
                         arrival.hasMissedCluster(),
-                        loop.snapshot().live() > Gossip.MAIL));
+                        areManyAlive()));
+    }
+
+    private boolean areManyAlive() {
+        return loop.snapshot().members().stream()
+                .filter(member -> member.state() == MemberState.ALIVE)
+                .skip(Gossip.MAIL)
+                .findAny()
+                .isPresent();
     }
 
     /** A member that is stopping keeps nothing, and one that restarts may come back empty. */

@@ -23,9 +23,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MassStartTest {
     private static final int MEMBERS = 50;
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4})
+    void membersThatStartTogetherReportNoForeignCluster(int seed) {
+        try (SimulatedClusters pool = SimulatedClusters.of(30)
+                .seed(seed)
+                .seeds(0, 1, 2)
+                .bootstrapWaits()
+                .start()) {
+            pool.run(ofSeconds(20));
+
+            for (Cluster member : pool.clusters()) {
+                assertEquals(30, member.liveMembers().size());
+                assertEquals(List.of(), member.conditions().current());
+            }
+        }
+    }
+
     /** 50 ms for an input is a member's share of two cores among 1,000. */
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 5, 7, 8})
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
     void membersThatAreShortOfProcessorTimeAllBecomeReady(int seed) {
         try (SimulatedClusters pool = SimulatedClusters.of(MEMBERS)
                 .seed(seed)

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A job writes 2,000 keys and closes. Gossip has spread a third of them by then, and others ignore a member that has
  * left. So the node compares with one member, and offers it what it lacks, chunk by chunk. The reply to the last offer
  * is the receipt. A member that is leaving itself, or has no room, says so in its reply, and the node turns to another.
- * So it does after a silence. If a silent member has restarted at another address, the new process is asked.
+ * So it does after a silence, and prefers one that it has just heard from. If a silent member has restarted at another address, the new process is asked.
  *
  * <p>If the difference is too large to be listed, the node offers its own unconfirmed writes. A member that is far
  * behind fetches the rest by itself, and the node waits while that makes progress. One that has more entries, or
@@ -85,6 +85,9 @@ public final class StateHandoff {
 
     private Step step = Step.STAYING;
     private @Nullable Member successor;
+
+    /** The last other member that has answered this node since the comparison began. After a silence, it is asked next. */
+    private @Nullable String heard;
 
     /** Whether the successor has everything at the end of the push. */
     private boolean whole;
@@ -190,6 +193,7 @@ public final class StateHandoff {
     private void compare(long now, Outbox out) {
         push.cancel();
         Member next = table.size() == 0 ? null : pickSuccessor();
+        heard = null;
         if (next == null && awaitsFailedMember(now)) {
             step = Step.COMPARING;
             successor = null;
@@ -238,6 +242,11 @@ public final class StateHandoff {
 
     /** Notes the sum of a member's state, from an ack or a summary. */
     public void onSum(Member from, long sum) {
+        if (underWay()
+                && !unfit.contains(from.name())
+                && (successor == null || !successor.name().equals(from.name()))) {
+            heard = from.name();
+        }
         if (sum != table.sum() || table.dataChanges() == 0) {
             return;
         }
@@ -285,6 +294,11 @@ public final class StateHandoff {
     }
 
     private @Nullable Member pickSuccessor() {
+        // If most members are dead, trying them in turn would outlast the shutdown.
+        Member answering = heard == null || unfit.contains(heard) ? null : partners.staying(heard);
+        if (answering != null) {
+            return answering;
+        }
         tried.addAll(unfit);
         Member untried = partners.pickSuccessor(tried);
         if (untried != null) {

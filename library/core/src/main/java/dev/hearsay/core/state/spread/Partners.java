@@ -89,6 +89,12 @@ public final class Partners {
         return successor;
     }
 
+    /** Returns the member of that name if it is live and stays, and otherwise null. */
+    public @Nullable Member staying(String name) {
+        Member member = table.find(name);
+        return member != null && member.claimed().live() && stays(member) ? member : null;
+    }
+
     /** Returns the partners that stay and are not suspected, each with the number of its process. */
     public Map<String, Integer> responsive() {
         Map<String, Integer> processes = new LinkedHashMap<>();

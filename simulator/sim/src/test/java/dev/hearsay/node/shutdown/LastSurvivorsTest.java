@@ -1,0 +1,40 @@
+package dev.hearsay.node.shutdown;
+
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.ShutdownReport;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A member stops just after all others but one are gone, and has to find that one. */
+@Tag("slow")
+class LastSurvivorsTest {
+    @ParameterizedTest
+    @CsvSource({"16, 9, false, 3", "32, 9, false, 3", "60, 9, false, 3", "16, 9, true, 25", "60, 17, true, 25"})
+    void theSurvivorGetsTheData(int members, int survivor, boolean powerLoss, int seconds) {
+        try (SimulatedClusters sim =
+                SimulatedClusters.of(members).seed(3).seeds(0, 1, 2).start()) {
+            sim.run(ofSeconds(12));
+            sim.await(sim.cluster(3).state().map("m", Codec.TEXT).put("k", "v"), ofSeconds(1));
+            sim.run(ofSeconds(3));
+            IntStream.range(1, members)
+                    .filter(each -> each != survivor)
+                    .forEach(powerLoss ? sim::powerOff : sim::crash);
+            sim.run(ofSeconds(1));
+            var _ = sim.cluster(0).state().map("m", Codec.TEXT).put("last", "v");
+
+            CompletableFuture<ShutdownReport> stop = sim.cluster(0).shutdown();
+
+            sim.await(stop, ofSeconds(seconds));
+            assertFalse(stop.join().lostData());
+            assertEquals("v", sim.cluster(survivor).state().map("m", Codec.TEXT).get("last"));
+        }
+    }
+}
