@@ -14,7 +14,10 @@ import dev.hearsay.core.membership.NodeContext;
  */
 public final class Pingers {
     /** Drivers number their joins from 1, so nobody waits for this one. */
-    static final long JOIN = 0;
+    private static final long JOIN = 0;
+
+    /** The same for a join through the subject of a rumor, which has never claimed to know this node. */
+    static final long JOIN_FOR_RUMOR = -2;
 
     /** A node that knows more members is in a mass start, where most pingers are strangers. A guess. */
     private static final int MAX_MEMBERS = 32;
@@ -38,7 +41,7 @@ public final class Pingers {
 
     public void onPing(Address from, Message.Ping ping, long now, Outbox out) {
         if (ping.target().equals(node.name())) {
-            ask(ping.sourceAddress() == null ? from : ping.sourceAddress(), now, out);
+            ask(JOIN, ping.sourceAddress() == null ? from : ping.sourceAddress(), now, out);
         }
     }
 
@@ -52,7 +55,7 @@ public final class Pingers {
                 && node.table().find(news.node()) == null
                 && !isListed(from);
         if (doubtful) {
-            ask(news.address(), now, out);
+            ask(JOIN_FOR_RUMOR, news.address(), now, out);
         }
         return doubtful;
     }
@@ -62,7 +65,7 @@ public final class Pingers {
     }
 
     /** Begins at most one join in a protocol period, because a packet can be forged. */
-    private void ask(Address stranger, long now, Outbox out) {
+    private void ask(long join, Address stranger, long now, Outbox out) {
         if (isWatching()
                 && (!hasTried || now - triedAt >= node.config().protocolPeriodNanos())
                 && !isListed(stranger)
@@ -70,7 +73,7 @@ public final class Pingers {
                 && node.affords(Work.EXTRA_JOIN, now)) {
             hasTried = true;
             triedAt = now;
-            antiEntropy.rejoin(JOIN, stranger, true, out);
+            antiEntropy.rejoin(join, stranger, true, out);
         }
     }
 
