@@ -18,8 +18,8 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -72,7 +72,7 @@ final class JoinRun {
     private final List<List<@Nullable SeedOutcome>> results = new ArrayList<>();
 
     private final List<Boolean> lookedUp = new ArrayList<>();
-    private final Map<Long, Attempt> attempts = new HashMap<>();
+    private final Map<Long, Attempt> attempts = new LinkedHashMap<>();
     /** Addresses that wait for an attempt to end. */
     private final Deque<Runnable> waiting = new ArrayDeque<>();
 
