@@ -261,7 +261,9 @@ public final class Node {
      */
     public void onLoad(Load load, long now, Outbox out) {
         health.report(load, now, out);
-        suspicions.catchUp().planIfPaused(now, out);
+        if (health.budget().wouldAllow(WorkBudget.Work.COMPARISON, now)) {
+            suspicions.catchUp().planIfPaused(now, out);
+        }
         state.onPause(load.lagNanos(), now);
     }
 
