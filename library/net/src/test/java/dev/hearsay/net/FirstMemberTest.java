@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.Hearsay;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,18 +30,8 @@ class FirstMemberTest {
         }
     }
 
-    /** On a busy machine, the member's first timers can fire before it halts, and load classes that no start needs. */
     @BeforeAll
-    static void keepTheQuietestOfThreeStarts(@TempDir Path folder) throws Exception {
-        List<List<String>> starts = List.of(startOne(folder), startOne(folder), startOne(folder));
-        loaded = Collections.min(
-                starts,
-                Comparator.comparingLong(names -> names.stream()
-                        .filter(name -> name.startsWith("dev.hearsay."))
-                        .count()));
-    }
-
-    private static List<String> startOne(Path folder) throws Exception {
+    static void startOne(@TempDir Path folder) throws Exception {
         Path output = folder.resolve("output");
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -63,7 +51,7 @@ class FirstMemberTest {
         } finally {
             process.destroyForcibly();
         }
-        return Files.readAllLines(folder.resolve("classes")).stream()
+        loaded = Files.readAllLines(folder.resolve("classes")).stream()
                 .map(line -> line.split(" ", 2)[0])
                 .toList();
     }
