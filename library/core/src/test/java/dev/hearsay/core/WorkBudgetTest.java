@@ -44,15 +44,17 @@ class WorkBudgetTest {
     @ParameterizedTest
     @EnumSource
     void lastingLagLeavesEachKindALittleWhateverTheOthersTake(Work work) {
+        // A comparison costs three times as much as any other work.
+        int seconds = work == Work.COMPARISON ? 120 : 40;
         int taken = 0;
-        for (int second = -10; second < 120; second++) {
+        for (int second = -10; second < seconds; second++) {
             budget.onLag(1, SECOND / 8, second * SECOND);
             for (Work other : Work.values()) {
                 int now = takeAll(other, second);
                 taken += other == work && second >= 0 ? now : 0;
             }
         }
-        assertTrue(taken >= 5 && taken <= 120, taken + " in 120 s");
+        assertTrue(taken >= 5 && taken <= 40, taken + " in " + seconds + " s");
     }
 
     @Test
