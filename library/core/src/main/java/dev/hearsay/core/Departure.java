@@ -196,9 +196,12 @@ final class Departure {
         echoes = 0;
         out.schedule(node.config().leaveTimeoutNanos(), new Timer.LeaveTimeout(++begun));
         Message message = dissemination.hurry(next == Step.ANNOUNCING, name());
-        if (message != null && !waves.mailInWave(membership.self(), message, now, out) && next == Step.ANNOUNCING) {
-            // The farewell can overtake the intent's gossip, and only Serf's agents take that for a failure.
-            waves.mailToSerf(membership.self(), message, out);
+        if (message != null) {
+            waves.mailInWave(membership.self(), message, now, out);
+            if (next == Step.ANNOUNCING) {
+                // The farewell can overtake the intent's gossip, and only Serf's agents take that for a failure.
+                waves.mailToSerf(membership.self(), message, out);
+            }
         }
         gossip.round(now, out);
         onGossiped(now, out);

@@ -126,6 +126,22 @@ class WavesTest {
         assertTrue(sent().size() < 5 * 200);
     }
 
+    @ParameterizedTest
+    @CsvSource({"20, false", "40, false", "40, true"})
+    void a_leaver_mails_its_intent_to_an_agent_of_serf_three_times(int members, boolean wave) {
+        start(Pool.ONE_EARLIER, members, wave);
+
+        node.leave(now, out);
+
+        List<String> sent = sent();
+        assertTrue(
+                sent.stream()
+                                .filter(line -> line.startsWith("send 10.0.0.9: leave"))
+                                .count()
+                        >= 3,
+                sent::toString);
+    }
+
     @Test
     void a_leaver_does_not_wait_behind_fresh_news() {
         start(Pool.ONE_EARLIER, 20, false);

@@ -176,7 +176,7 @@ public final class Waves implements Rumors {
 
     /** Mails a change of this node to the members that take no part in waves. No comparison repairs their losses in time. */
     public void mailToSerf(Member self, Message change, Outbox out) {
-        for (int copy = 0; copy < COPIES_FOR_SERF && mails(self); copy++) {
+        for (int copy = 0; copy < COPIES_FOR_SERF && mails(self) && earlier.isAnyLive(); copy++) {
             gossip.mailToAll(member -> node.peers().can(member, Ability.WAVES) ? List.of() : List.of(change), out);
         }
     }
