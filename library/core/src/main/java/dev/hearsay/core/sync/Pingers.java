@@ -16,9 +16,6 @@ public final class Pingers {
     /** Drivers number their joins from 1, so nobody waits for this one. */
     private static final long JOIN = 0;
 
-    /** The same for a join through the subject of a rumor, which has never claimed to know this node. */
-    static final long JOIN_FOR_RUMOR = -2;
-
     /** A node that knows more members is in a mass start, where most pingers are strangers. A guess. */
     private static final int MAX_MEMBERS = 32;
 
@@ -40,8 +37,9 @@ public final class Pingers {
     }
 
     public void onPing(Address from, Message.Ping ping, long now, Outbox out) {
-        if (ping.target().equals(node.name())) {
-            ask(JOIN, ping.sourceAddress() == null ? from : ping.sourceAddress(), now, out);
+        Address pinger = ping.sourceAddress() == null ? from : ping.sourceAddress();
+        if (ping.target().equals(node.name()) && takesTurn(pinger, now)) {
+            antiEntropy.rejoin(JOIN, pinger, true, out);
         }
     }
 
@@ -54,8 +52,8 @@ public final class Pingers {
                 && membership.mergeRule().hasSeeds()
                 && node.table().find(news.node()) == null
                 && !isListed(from);
-        if (doubtful) {
-            ask(JOIN_FOR_RUMOR, news.address(), now, out);
+        if (doubtful && takesTurn(news.address(), now)) {
+            antiEntropy.joinAfterRumor(JOIN, news.address(), out);
         }
         return doubtful;
     }
@@ -64,17 +62,18 @@ public final class Pingers {
         return enabled && !membership.leaving() && node.table().size() <= MAX_MEMBERS;
     }
 
-    /** Begins at most one join in a protocol period, because a packet can be forged. */
-    private void ask(long join, Address stranger, long now, Outbox out) {
-        if (isWatching()
+    /** Allows at most one join in a protocol period, because a packet can be forged. */
+    private boolean takesTurn(Address stranger, long now) {
+        boolean allowed = isWatching()
                 && (!hasTried || now - triedAt >= node.config().protocolPeriodNanos())
                 && !isListed(stranger)
                 && node.admission().reaches(stranger)
-                && node.affords(Work.EXTRA_JOIN, now)) {
+                && node.affords(Work.EXTRA_JOIN, now);
+        if (allowed) {
             hasTried = true;
             triedAt = now;
-            antiEntropy.rejoin(join, stranger, true, out);
         }
+        return allowed;
     }
 
     private boolean isListed(Address address) {

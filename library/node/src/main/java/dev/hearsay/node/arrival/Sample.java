@@ -92,8 +92,12 @@ final class Sample {
 
     /** Returns whether none of the members that this one may ask has changed since the draw. */
     private boolean isCurrent() {
-        return Stream.concat(members.stream(), Stream.ofNullable(neighbor))
+        return withNeighbor(members)
                 .allMatch(member -> member.equals(context.loop().member(member.name())));
+    }
+
+    Stream<Member> withNeighbor(List<Member> some) {
+        return Stream.concat(some.stream(), Stream.ofNullable(neighbor));
     }
 
     private static Set<String> joinedAddresses(Stream<SeedOutcome> seeds) {

@@ -24,7 +24,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,8 +126,9 @@ final class Survey {
     void update(List<SeedOutcome> seeds, boolean blocked) {
         metAt = sample.members().isEmpty() ? loop.nanoTime() : metAt;
         if (sample.update(seeds, latecomer)) {
-            Set<String> kept =
-                    withNeighbor(sample.members()).map(Member::name).collect(Collectors.toCollection(TreeSet::new));
+            Set<String> kept = sample.withNeighbor(sample.members())
+                    .map(Member::name)
+                    .collect(Collectors.toCollection(TreeSet::new));
             List.copyOf(contacts.values()).stream()
                     .filter(contact -> !kept.contains(contact.process.name()) || hasRestarted(contact.process))
                     .forEach(this::drop);
@@ -157,10 +157,6 @@ final class Survey {
         if (contact.question != null) {
             contact.question.cancel(false);
         }
-    }
-
-    private Stream<Member> withNeighbor(List<Member> members) {
-        return Stream.concat(members.stream(), Stream.ofNullable(sample.neighbor()));
     }
 
     /** Returns whether this member leaves the bootstrap to the elders, and has asked somebody. */
@@ -198,7 +194,7 @@ final class Survey {
 
     /** Returns the process that has the name of one of the {@link #answers}. */
     Member member(String name) {
-        return withNeighbor(sample.members())
+        return sample.withNeighbor(sample.members())
                 .filter(member -> member.name().equals(name))
                 .findFirst()
                 .orElseThrow();
@@ -294,7 +290,7 @@ final class Survey {
 
     private List<Member> wanted() {
         if (!latecomer) {
-            return withNeighbor(sample.members()).toList();
+            return sample.withNeighbor(sample.members()).toList();
         }
         List<Member> wanted = new ArrayList<>();
         Member seed = sample.members().get(0);
@@ -309,7 +305,7 @@ final class Survey {
         List<Member> elders = awaitedElders();
         // A younger member may be the only ready one that this member can fetch from.
         wanted.addAll(elders.size() < awaited ? sample.members() : elders);
-        return withNeighbor(wanted).toList();
+        return sample.withNeighbor(wanted).toList();
     }
 
     private void ask(Member member) {
