@@ -33,6 +33,9 @@ final class Countdown {
     private final Verdicts verdicts;
     private final Supplier<Prober> prober;
 
+    /** Whether all others were suspect when timers were last set. */
+    private boolean wasAlone;
+
     Countdown(NodeContext node, Rumors rumors, OpenCases doubts, Verdicts verdicts, Supplier<Prober> prober) {
         this.node = node;
         this.config = node.config();
@@ -46,8 +49,11 @@ final class Countdown {
 
     /** Returns when the suspect's time is over, on the node's clock. */
     long deadline(Suspicion suspicion) {
-        boolean allOthersAreSuspect = node.table().live() - 1 <= doubts.suspects();
-        return suspicion.deadline(config.goneTimeoutNanos(), node.name(), allOthersAreSuspect);
+        return suspicion.deadline(config.goneTimeoutNanos(), node.name(), allOthersAreSuspect());
+    }
+
+    private boolean allOthersAreSuspect() {
+        return node.table().live() - 1 <= doubts.suspects();
     }
 
     /** Sets the timers for a deadline that is new or may have moved. */
@@ -60,6 +66,15 @@ final class Countdown {
             out.schedule(left - period + node.random().delayBelow(period / 2), timer(suspicion));
         }
         out.schedule(left, timer(suspicion));
+        if (allOthersAreSuspect() && !wasAlone) {
+            // The processes that are gone have waited for a confirmation, which nobody is left to give.
+            for (Suspicion other : doubts.suspicions()) {
+                if (other.gone(config.goneTimeoutNanos())) {
+                    out.schedule(0, timer(other));
+                }
+            }
+        }
+        wasAlone = allOthersAreSuspect();
     }
 
     /** Probes the suspect after that delay, unless an earlier probe is planned. */

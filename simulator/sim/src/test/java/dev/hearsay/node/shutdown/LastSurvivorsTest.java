@@ -12,18 +12,25 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A member stops just after all others but one are gone, and has to find that one. */
+/** Nearly all members are gone at once, and member 0 has to find out who is left. */
 @Tag("slow")
 class LastSurvivorsTest {
     @ParameterizedTest
-    @CsvSource({"16, 9, false, 3", "32, 9, false, 3", "60, 9, false, 3", "16, 9, true, 25", "60, 17, true, 25"})
+    @CsvSource({
+        "16, 9, false, 3",
+        "32, 9, false, 3",
+        "60, 9, false, 3",
+        "16, 9, true, 25",
+        "40, 9, true, 25",
+        "40, 17, true, 25",
+        "60, 9, true, 25",
+        "60, 17, true, 25",
+        "60, 41, true, 25"
+    })
     void theSurvivorGetsTheData(int members, int survivor, boolean powerLoss, int seconds) {
-        try (SimulatedClusters sim =
-                SimulatedClusters.of(members).seed(3).seeds(0, 1, 2).start()) {
-            sim.run(ofSeconds(12));
-            sim.await(sim.cluster(3).state().map("m", Codec.TEXT).put("k", "v"), ofSeconds(1));
-            sim.run(ofSeconds(3));
+        try (SimulatedClusters sim = settled(members)) {
             IntStream.range(1, members)
                     .filter(each -> each != survivor)
                     .forEach(powerLoss ? sim::powerOff : sim::crash);
@@ -36,5 +43,26 @@ class LastSurvivorsTest {
             assertFalse(stop.join().lostData());
             assertEquals("v", sim.cluster(survivor).state().map("m", Codec.TEXT).get("last"));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 12, 20, 48})
+    void theFirstWriteSucceedsAfterAllOthersWereKilled(int members) {
+        try (SimulatedClusters sim = settled(members)) {
+            IntStream.range(1, members).forEach(sim::crash);
+
+            sim.await(sim.cluster(0).state().map("m", Codec.TEXT).put("last", "v"), ofSeconds(10));
+
+            assertEquals(1, sim.cluster(0).liveMembers().size());
+        }
+    }
+
+    private static SimulatedClusters settled(int members) {
+        SimulatedClusters sim =
+                SimulatedClusters.of(members).seed(3).seeds(0, 1, 2).start();
+        sim.run(ofSeconds(12));
+        sim.await(sim.cluster(3).state().map("m", Codec.TEXT).put("k", "v"), ofSeconds(1));
+        sim.run(ofSeconds(3));
+        return sim;
     }
 }

@@ -86,7 +86,7 @@ public final class StateHandoff {
     private Step step = Step.STAYING;
     private @Nullable Member successor;
 
-    /** The last other member that has answered this node since the comparison began. After a silence, it is asked next. */
+    /** The last member that has answered this node, also before the handoff. After a silence, it is asked next. */
     private @Nullable String heard;
 
     /** Whether the successor has everything at the end of the push. */
@@ -193,7 +193,6 @@ public final class StateHandoff {
     private void compare(long now, Outbox out) {
         push.cancel();
         Member next = table.size() == 0 ? null : pickSuccessor();
-        heard = null;
         if (next == null && awaitsFailedMember(now)) {
             step = Step.COMPARING;
             successor = null;
@@ -242,11 +241,8 @@ public final class StateHandoff {
 
     /** Notes the sum of a member's state, from an ack or a summary. */
     public void onSum(Member from, long sum) {
-        if (underWay()
-                && !unfit.contains(from.name())
-                && (successor == null || !successor.name().equals(from.name()))) {
-            heard = from.name();
-        }
+        heard = from.name();
+        tried.remove(heard);
         if (sum != table.sum() || table.dataChanges() == 0) {
             return;
         }
@@ -294,12 +290,13 @@ public final class StateHandoff {
     }
 
     private @Nullable Member pickSuccessor() {
+        boolean afterSilence = !unfit.containsAll(tried);
+        tried.addAll(unfit);
         // If most members are dead, trying them in turn would outlast the shutdown.
-        Member answering = heard == null || unfit.contains(heard) ? null : partners.staying(heard);
+        Member answering = afterSilence && heard != null && !tried.contains(heard) ? partners.staying(heard) : null;
         if (answering != null) {
             return answering;
         }
-        tried.addAll(unfit);
         Member untried = partners.pickSuccessor(tried);
         if (untried != null) {
             return untried;
