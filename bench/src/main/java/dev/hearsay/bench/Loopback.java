@@ -152,7 +152,8 @@ public final class Loopback implements AutoCloseable {
 
     @Override
     public void close() {
-        nodes.forEach(Cluster::close);
+        // All at once, because each member with a service drains for 2 s.
+        nodes.stream().map(Cluster::shutdown).toList().forEach(CompletableFuture::join);
         nodes.forEach(node -> node.closed().join());
     }
 
