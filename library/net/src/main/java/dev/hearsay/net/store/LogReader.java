@@ -92,16 +92,16 @@ final class LogReader {
     private boolean decode(ByteBuffer body, long at) {
         boolean stale = header.round() > header.start() && at < header.round();
         try {
-            switch (body.get() & ~LogRecords.COMMIT) {
-                case LogRecords.PUT -> {
+            switch (body.get()) {
+                case LogRecords.PUT, LogRecords.PUT | LogRecords.COMMIT -> {
                     Entry entry = decoder.readVersion(decoder.readId(body), body);
                     batch.add(() -> live.put(entry, stale));
                 }
-                case LogRecords.DROP -> {
+                case LogRecords.DROP, LogRecords.DROP | LogRecords.COMMIT -> {
                     EntryId id = decoder.readId(body);
                     batch.add(() -> live.drop(id));
                 }
-                case LogRecords.MARKS -> {
+                case LogRecords.MARKS, LogRecords.MARKS | LogRecords.COMMIT -> {
                     Marks read = LogRecords.readMarks(body);
                     batch.add(() -> {
                         marks = read;
