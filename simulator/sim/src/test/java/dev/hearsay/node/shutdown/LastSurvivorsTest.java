@@ -1,12 +1,18 @@
 package dev.hearsay.node.shutdown;
 
 import static java.time.Duration.ofSeconds;
+import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -14,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nearly all members are gone at once, and member 0 has to find out who is left. */
+/** Nearly all members are gone at once, and a survivor has to find out who is left. */
 @Tag("slow")
 class LastSurvivorsTest {
     @ParameterizedTest
@@ -55,6 +61,38 @@ class LastSurvivorsTest {
 
             assertEquals(1, sim.cluster(0).liveMembers().size());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5, 6})
+    void theSurvivorGetsThePartitionsAfterAllOthersWereKilled(int seed) {
+        try (SimulatedClusters sim =
+                SimulatedClusters.of(20).seed(seed).seeds(0, 1, 2).together().start()) {
+            List<Map<Integer, String>> held = IntStream.range(0, 20)
+                    .mapToObj(each -> hold(sim.cluster(each)))
+                    .toList();
+            sim.run(ofSeconds(20));
+            held.get(5).replaceAll((_, _) -> "data");
+            Set<Integer> partitions = Set.copyOf(held.get(5).keySet());
+            IntStream.range(0, 20).filter(each -> each != 5 && each != 9).forEach(sim::crash);
+            sim.run(ofSeconds(1));
+
+            assertFalse(sim.await(sim.cluster(5).shutdown(), ofSeconds(25)).lostData());
+
+            assertEquals(
+                    Set.of("data"), partitions.stream().map(held.get(9)::get).collect(toSet()));
+        }
+    }
+
+    private static Map<Integer, String> hold(Cluster member) {
+        Map<Integer, String> held = new HashMap<>();
+        member.partitions()
+                .amongHolders()
+                .onAcquire(Codec.TEXT, (partition, data) -> held.put(partition, data.orElse("")))
+                .onRelease(Codec.TEXT, held::remove)
+                .onConflict(Codec.TEXT, String::concat)
+                .build();
+        return held;
     }
 
     private static SimulatedClusters settled(int members) {
