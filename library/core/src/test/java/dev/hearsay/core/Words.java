@@ -87,7 +87,11 @@ final class Words {
     static String of(StreamMessage message) {
         if (message instanceof StreamMessage.PushPull state) {
             return (state.join() ? "join-pushpull " : "pushpull ")
-                    + state.claims().stream().map(Words::of).sorted().collect(Collectors.joining(" "));
+                    + state.claims().stream().map(Words::of).sorted().collect(Collectors.joining(" "))
+                    + (state.upper() instanceof StreamMessage.SerfState serf
+                                    && !serf.events().isEmpty()
+                            ? " with events"
+                            : "");
         }
         if (message instanceof StreamMessage.StreamPing ping) {
             return "stream-" + of(ping.ping());

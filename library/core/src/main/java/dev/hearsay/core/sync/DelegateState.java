@@ -16,6 +16,7 @@ import dev.hearsay.core.membership.Intents;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.Membership;
 import dev.hearsay.core.query.QueryBuffer;
+import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -50,14 +51,14 @@ public final class DelegateState {
     /** Returns the state for a full push/pull; null if there is none. */
     StreamMessage.@Nullable UpperState state(boolean join, Call call) {
         if (delegate.serf()) {
-            return state(member -> true, call);
+            return state(member -> true, true, call);
         }
         Bytes state = delegate.localState(join);
         return state.length() == 0 ? null : new StreamMessage.UserState(state);
     }
 
-    /** Returns Serf's clocks, the intents of the selected members, and all events. */
-    SerfState state(Predicate<Member> about, Call call) {
+    /** Returns Serf's clocks, the intents of the selected members, and all events or none. */
+    SerfState state(Predicate<Member> about, boolean withEvents, Call call) {
         Intents.Known known = intents.known(about);
         return new SerfState(
                 intents.time(),
@@ -65,7 +66,7 @@ public final class DelegateState {
                 known.left(),
                 events.time(),
                 queries.time(),
-                events.remembered(),
+                withEvents ? events.remembered() : List.of(),
                 membership.mergeRule().encode(call));
     }
 
@@ -77,6 +78,10 @@ public final class DelegateState {
     /** Returns whether the other side remembers the same events. */
     boolean agrees(Digest remote) {
         return !delegate.serf() || remote.events() == events.sum();
+    }
+
+    boolean remembersEvents() {
+        return events.sum() != 0;
     }
 
     /** Witnesses the other side's clocks. */
