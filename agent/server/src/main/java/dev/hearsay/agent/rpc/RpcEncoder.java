@@ -51,37 +51,41 @@ final class RpcEncoder {
         return bytes.length() == 0 ? null : bytes.toArray();
     }
 
+    @SuppressWarnings("IfChainToSwitch") // A switch would generate a class at the start of each command.
     private static void pack(MessagePacker packer, @Nullable Object value) throws IOException {
-        switch (value) {
-            case String text -> packer.packString(text);
-            case byte[] bytes -> packer.packBinaryHeader(bytes.length).writePayload(bytes);
-            case Boolean flag -> packer.packBoolean(flag);
-            case Double number -> packer.packDouble(number);
-            case Number number -> packer.packLong(number.longValue());
-            case double[] numbers -> {
-                packer.packArrayHeader(numbers.length);
-                for (double number : numbers) {
-                    packer.packDouble(number);
-                }
+        if (value == null) {
+            packer.packNil();
+        } else if (value instanceof String text) {
+            packer.packString(text);
+        } else if (value instanceof byte[] bytes) {
+            packer.packBinaryHeader(bytes.length).writePayload(bytes);
+        } else if (value instanceof Boolean flag) {
+            packer.packBoolean(flag);
+        } else if (value instanceof Double number) {
+            packer.packDouble(number);
+        } else if (value instanceof Number number) {
+            packer.packLong(number.longValue());
+        } else if (value instanceof double[] numbers) {
+            packer.packArrayHeader(numbers.length);
+            for (double number : numbers) {
+                packer.packDouble(number);
             }
-            case Packable packable -> packable.pack(packer);
-            case Collection<?> items -> {
-                packer.packArrayHeader(items.size());
-                for (Object item : items) {
-                    pack(packer, item);
-                }
+        } else if (value instanceof Packable packable) {
+            packable.pack(packer);
+        } else if (value instanceof Collection<?> items) {
+            packer.packArrayHeader(items.size());
+            for (Object item : items) {
+                pack(packer, item);
             }
-            case Map<?, ?> map -> {
-                packer.packMapHeader(map.size());
-                for (Map.Entry<?, ?> entry : map.entrySet()) {
-                    packer.packString(String.valueOf(entry.getKey()));
-                    pack(packer, entry.getValue());
-                }
+        } else if (value instanceof Map<?, ?> map) {
+            packer.packMapHeader(map.size());
+            for (Map.Entry<?, ?> entry : map.entrySet()) {
+                packer.packString(String.valueOf(entry.getKey()));
+                pack(packer, entry.getValue());
             }
-            case null -> packer.packNil();
-            default ->
-                throw new IllegalArgumentException(
-                        "cannot encode a " + value.getClass().getName());
+        } else {
+            throw new IllegalArgumentException(
+                    "cannot encode a " + value.getClass().getName());
         }
     }
 }
