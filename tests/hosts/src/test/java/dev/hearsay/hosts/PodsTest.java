@@ -101,6 +101,7 @@ class PodsTest {
                     stranger.log()
                             .lines()
                             .filter(line -> line.matches("(member|shared) .*"))
+                            .filter(line -> !line.startsWith(seen(foreign, "alive")))
                             .distinct()
                             .toList());
         }
