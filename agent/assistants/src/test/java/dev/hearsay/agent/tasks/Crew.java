@@ -325,6 +325,12 @@ final class Crew {
                         sawAllDone =
                                 all.tasks(Task.Stage.DONE).size() == all.tasks().size();
                         for (Task task : all.tasks()) {
+                            if (task.stage() == Task.Stage.WORKING
+                                    && task.holder().equals(board.self())) {
+                                // Its end was refused, because a member did not answer.
+                                later(300, () -> end(task.id()));
+                                return;
+                            }
                             if (!faults && task.stage().isClosed() && task.stage() != Task.Stage.DONE) {
                                 reopen(task.id());
                                 return;
