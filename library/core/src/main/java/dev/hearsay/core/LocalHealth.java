@@ -88,6 +88,11 @@ public final class LocalHealth {
         return Math.max(inferred, floor);
     }
 
+    /** Returns whether the driver has lately measured a lag, or bytes that the kernel does not take. */
+    public boolean isLate() {
+        return floor > 0;
+    }
+
     /** Returns the budget for optional work, which the driver's measurements shrink. */
     public WorkBudget budget() {
         return budget;

@@ -150,11 +150,13 @@ public final class FailureDetector implements Prober {
     /** Begins a roll call if one is due. */
     @Override
     public void onNewSuspect(long now, Outbox out) {
-        if (rollCall.isDue(suspicions.size(), now)) {
-            for (Member member : rollCall.begin(each -> targets.isEligible(each, now), now)) {
-                scheduleProbe(member, Probe.Reason.ROLL_CALL, now, out);
-            }
+        if (rollCall.isDue(suspicions.size(), targets.severalSilent(), now)) {
+            call(rollCall.begin(each -> targets.isEligible(each, now), now), now, out);
         }
+    }
+
+    private void call(List<Member> members, long now, Outbox out) {
+        members.forEach(member -> scheduleProbe(member, Probe.Reason.ROLL_CALL, now, out));
     }
 
     private void scheduleProbe(Member target, Probe.Reason reason, long now, Outbox out) {
@@ -162,6 +164,15 @@ public final class FailureDetector implements Prober {
         if (probes.begin(probe)) {
             out.schedule(0, new Timer.Verification(probe.number()));
         }
+    }
+
+    /** Ends the probe with that number, and returns it; null if there is none. */
+    private @Nullable Probe end(int number, long now, Outbox out) {
+        Probe probe = probes.end(number);
+        if (probe != null && probe.reason() == Probe.Reason.ROLL_CALL) {
+            call(rollCall.onEnd(probe.target(), each -> targets.isEligible(each, now), now), now, out);
+        }
+        return probe;
     }
 
     /** Sends a probe that was scheduled out of turn. */
@@ -361,7 +372,7 @@ public final class FailureDetector implements Prober {
     }
 
     private void answered(int number, long now, Outbox out) {
-        Probe probe = probes.end(number);
+        Probe probe = end(number, now, out);
         if (probe != null) {
             counters.count(Counter.PROBES_ANSWERED);
             targets.onAnswer(now);
@@ -391,13 +402,11 @@ public final class FailureDetector implements Prober {
 
     /** Accuses nobody if this node was away itself: the answers may be among the packets it has not read yet. */
     private void concludeUnanswered(Probe probe, long now, Outbox out) {
-        probes.end(probe.number());
+        end(probe.number(), now, out);
         if (!probe.silenceCounts() || withheld(probe.due(), now, out)) {
             return;
         }
-        if (probe.reason() == Probe.Reason.ROLL_CALL) {
-            mailAccusation(probe.target(), out);
-        } else {
+        if (probe.reason() != Probe.Reason.ROLL_CALL) {
             health.add(probe.evidenceAgainstSelf());
         }
         report(probe, false, now, out);
@@ -414,7 +423,7 @@ public final class FailureDetector implements Prober {
      * was away reports only a refusal that confirms earlier evidence.
      */
     private void concludeRefused(Probe probe, long now, Outbox out) {
-        probes.end(probe.number());
+        end(probe.number(), now, out);
         long due = Math.min(now, probe.refusedAt() + shortestTimeout(probe));
         if (suspicions.expectsRefusal(probe.target(), now) && health.away(due, now, out)) {
             // The refusal may have waited through the pause, and the process may be back since.
@@ -437,6 +446,9 @@ public final class FailureDetector implements Prober {
 
     private void report(Probe probe, boolean refused, long now, Outbox out) {
         targets.onSilence(probe);
+        if (probe.reason() == Probe.Reason.ROLL_CALL) {
+            mailAccusation(probe.target(), out);
+        }
         Member known = node.table().find(probe.target().name());
         // A member that has moved meanwhile was probed at its old address.
         boolean asked = known != null && known.address().equals(probe.target().address());

@@ -5,23 +5,31 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.NodeContext;
 import dev.hearsay.core.membership.Sampling;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
  * Finds the members that have failed together, as when a zone loses power. Regular probes find them one by one, and
  * ever more slowly: many helpers are dead too, and their missing nacks lower the prober's health.
  *
- * <p>So a member that sees many suspects pings up to {@value #MAX_MEMBERS} members at once. The members that answer become
- * the helpers for the silent ones. A silent member is accused only after a helper's nack, so a member that is cut off or
+ * <p>So a member that sees many suspects pings {@value #AT_ONCE} members at once. The members that answer become the
+ * helpers for the silent ones. A silent member is accused only after a helper's nack, so a member that is cut off or
  * loses packets accuses nobody. For the same reason, these probes neither lower the member's health nor wait longer in
  * poor health.
+ *
+ * <p>The roll call goes on until {@value #ANSWERS} members have answered, or all have been pinged. So each failed member
+ * gets about that many accusers, however few survive.
  *
  * <p>The next roll call waits one period for each member pinged, so roll calls at most double a member's pings.
  */
 final class RollCall {
-    /** Enough that each failed member gets several accusers, even if only a third of a large cluster survives. */
-    private static final int MAX_MEMBERS = 32;
+    /** The most pings in flight. */
+    private static final int AT_ONCE = 32;
+
+    /** Twice the accusers that the shortest suspicion needs by default. */
+    private static final int ANSWERS = 8;
 
     private static final int MIN_SUSPECTS = 2;
 
@@ -32,6 +40,15 @@ final class RollCall {
 
     /** The members that have answered the last roll call directly, the fastest first. */
     private final List<Member> present = new ArrayList<>();
+
+    /** The members whose ping is in flight. */
+    private final Set<String> awaited = new HashSet<>();
+
+    /** The members that the last roll call need not ping again. The member table bounds it. */
+    private final Set<String> called = new HashSet<>();
+
+    /** Whether this node has lagged, or lacked the budget for a ping. It would only add to an overload, so it ends the call. */
+    private boolean isLate;
 
     private long nextAt;
     private int nextHelper;
@@ -44,25 +61,53 @@ final class RollCall {
         nextAt = now;
     }
 
-    /** Returns whether that many suspects call for a roll call. */
-    boolean isDue(int suspects, long now) {
+    /**
+     * Returns whether that many suspects call for a roll call.
+     *
+     * @param severalSilent whether this node's last regular probes have all failed
+     */
+    boolean isDue(int suspects, boolean severalSilent, long now) {
         int members = node.table().live();
-        return suspects >= Math.max(MIN_SUSPECTS, members / MEMBERS_PER_SUSPECT)
+        return suspects >= MIN_SUSPECTS
+                && (severalSilent || suspects >= members / MEMBERS_PER_SUSPECT)
                 && suspects < members - 1
+                && awaited.isEmpty()
                 && now - nextAt >= 0;
     }
 
     /** Begins a roll call, and returns the members to ping. */
     List<Member> begin(Predicate<Member> eligible, long now) {
-        List<Member> members = new ArrayList<>(Sampling.pickLive(
-                node.table(), MAX_MEMBERS, node.random(), eligible.and(member -> !node.isSelf(member))));
-        members.removeIf(member -> !node.affords(Work.EXTRA_PROBE, now));
         present.clear();
-        nextAt = now + members.size() * node.config().protocolPeriodNanos();
+        called.clear();
+        nextAt = now;
+        return call(eligible, now);
+    }
+
+    /** Notes that a member's probe has ended. After the last one, returns the members to ping next. */
+    List<Member> onEnd(Member member, Predicate<Member> eligible, long now) {
+        awaited.remove(member.name());
+        isLate |= node.health().isLate();
+        return awaited.isEmpty() && present.size() < ANSWERS && !isLate ? call(eligible, now) : List.of();
+    }
+
+    private List<Member> call(Predicate<Member> eligible, long now) {
+        List<Member> members = new ArrayList<>(Sampling.pickLive(
+                node.table(),
+                AT_ONCE,
+                node.random(),
+                eligible.and(member -> !node.isSelf(member) && !called.contains(member.name()))));
+        isLate = members.removeIf(member -> !node.affords(Work.EXTRA_PROBE, now));
+        members.forEach(member -> awaited.add(member.name()));
+        called.addAll(awaited);
+        nextAt += members.size() * node.config().protocolPeriodNanos();
         return members;
     }
 
     void onAnswer(Member member) {
+        if (present.isEmpty()) {
+            // The earlier silences were no evidence, because there was no helper.
+            called.retainAll(awaited);
+        }
         present.add(member);
     }
 

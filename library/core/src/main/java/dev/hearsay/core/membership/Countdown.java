@@ -99,10 +99,6 @@ final class Countdown {
         suspicion.refused(at, now);
         if (!suspicion.gone(config.goneTimeoutNanos())) {
             planProbe(suspicion, Math.max(0, suspicion.nextConnection(config.goneTimeoutNanos()) - now), now, out);
-        } else if (suspicion.isUnconfirmed(node.name()) && now < deadline(suspicion)) {
-            // After a mass failure, the gossip may have reached only the dead.
-            rumors.mail(new Message.Suspect(suspicion.member(), suspicion.incarnation(), node.name()));
-            planProbe(suspicion, config.protocolPeriodNanos(), now, out);
         }
         schedule(suspicion, now, out);
     }

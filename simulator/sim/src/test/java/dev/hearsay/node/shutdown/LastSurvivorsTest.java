@@ -64,17 +64,30 @@ class LastSurvivorsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {3, 5, 6})
-    void theSurvivorGetsThePartitionsAfterAllOthersWereKilled(int seed) {
-        try (SimulatedClusters sim =
-                SimulatedClusters.of(20).seed(seed).seeds(0, 1, 2).together().start()) {
-            List<Map<Integer, String>> held = IntStream.range(0, 20)
+    @CsvSource({
+        "20, false, 3",
+        "20, false, 5",
+        "20, false, 6",
+        "60, false, 1",
+        "40, true, 1",
+        "60, true, 2",
+        "80, true, 3"
+    })
+    void theSurvivorGetsThePartitions(int members, boolean powerLoss, int seed) {
+        try (SimulatedClusters sim = SimulatedClusters.of(members)
+                .seed(seed)
+                .seeds(0, 1, 2)
+                .together()
+                .start()) {
+            List<Map<Integer, String>> held = IntStream.range(0, members)
                     .mapToObj(each -> hold(sim.cluster(each)))
                     .toList();
             sim.run(ofSeconds(20));
             held.get(5).replaceAll((_, _) -> "data");
             Set<Integer> partitions = Set.copyOf(held.get(5).keySet());
-            IntStream.range(0, 20).filter(each -> each != 5 && each != 9).forEach(sim::crash);
+            IntStream.range(0, members)
+                    .filter(each -> each != 5 && each != 9)
+                    .forEach(powerLoss ? sim::powerOff : sim::crash);
             sim.run(ofSeconds(1));
 
             assertFalse(sim.await(sim.cluster(5).shutdown(), ofSeconds(25)).lostData());
