@@ -14,6 +14,7 @@ import java.util.List;
  * <pre>
  *   bootstrap is never                                   it waits
  *   always, or auto with every seed on loopback          at once
+ *   its seeds lead to a member that reaches no seed      it waits, unless it is one of its own seeds
  *   more than half of the seeds have answered            after 3 s
  *   that many answer or are broken, and none is silent   after a minute
  *   otherwise                                            it waits
@@ -24,6 +25,8 @@ import java.util.List;
  * replaces broken pods only when a corrected one is ready. {@link BootstrapWaits} can only delay a bootstrap.
  *
  * @param origin where the counted seeds come from
+ * @param deadEnds the starting members that reach no seed, and beyond which the cluster may lie. Empty for a member that is
+ *     one of its own seeds
  * @param alone whether the member knows no other
  * @param inFirstRound whether the seeds are being asked for the first time
  * @param searchNanos the time since the member's first search began
@@ -36,6 +39,7 @@ record BootstrapRule(
         BootstrapWaits waits,
         Origin origin,
         SeedCount seeds,
+        List<String> deadEnds,
         boolean alone,
         boolean inFirstRound,
         long searchNanos,
@@ -87,6 +91,11 @@ record BootstrapRule(
         return decide().nanos;
     }
 
+    /** Returns whether the member has asked its seeds, none has answered, and it may not bootstrap without them. */
+    boolean reachesNoSeed() {
+        return origin == Origin.SEEDS && !inFirstRound && seeds.answered() == 0 && decide().isEndless();
+    }
+
     Wait minimumWait() {
         return waits.minimum().isZero()
                 ? Wait.NONE
@@ -100,6 +109,13 @@ record BootstrapRule(
         if (mode == Bootstrap.ALWAYS || (mode == Bootstrap.AUTO && cannotBeCutOff())) {
             boolean missesSeed = origin == Origin.SEEDS && alone && seeds.answered() < seeds.hosts();
             return after(missesSeed ? waits.alone().toNanos() - seedsNanos : 0, "");
+        }
+        if (seeds.isMajority() && !deadEnds.isEmpty()) {
+            return new Row(
+                    FOREVER,
+                    ", and may not start a new one because its seeds lead to a member whose own seeds do not answer",
+                    ": " + some(deadEnds),
+                    "Start that member's seeds, or give all members the same seeds");
         }
         if (seeds.isMajority()) {
             return after(Math.min(QUIET_NANOS - majorityNanos, BROKEN_NANOS - withBrokenNanos), "");

@@ -60,9 +60,7 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
                 context.loop().snapshot().live(),
                 context.setup().state().maxEntries(),
                 context.setup().state().maxBytes(),
-                search != null && context.lifecycle().isSearching() && search.isBlocked()
-                        ? Outlook.BLOCKED
-                        : Outlook.ADVANCING,
+                search != null && context.lifecycle().isSearching() ? search.outlook() : Outlook.ADVANCING,
                 isBlank(),
                 Bytes.EMPTY);
     }

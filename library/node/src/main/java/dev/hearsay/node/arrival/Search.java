@@ -8,6 +8,7 @@ import dev.hearsay.node.arrival.Evidence.Fetch;
 import dev.hearsay.node.arrival.Evidence.Wait;
 import dev.hearsay.node.arrival.Readiness.Step;
 import dev.hearsay.node.arrival.Status.Kind;
+import dev.hearsay.node.arrival.Status.Outlook;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.Obstacle;
@@ -76,6 +77,7 @@ final class Search {
     private long logAfterNanos = SLOW_NANOS;
     private Readiness readiness = new Readiness(Step.WAIT, Kind.JOINING, NodeLifecycle.SEARCHES, null);
     private boolean blocked;
+    private boolean reachesNoSeed;
     private boolean stepDue;
     private boolean over;
 
@@ -109,8 +111,8 @@ final class Search {
         return readiness.status();
     }
 
-    boolean isBlocked() {
-        return blocked;
+    Outlook outlook() {
+        return reachesNoSeed ? Outlook.NO_SEED : blocked ? Outlook.BLOCKED : Outlook.ADVANCING;
     }
 
     boolean isOver() {
@@ -184,6 +186,7 @@ final class Search {
             // Those that wait for this member may well reach a ready member that this one does not.
             blocked =
                     readiness.isBlocked(known) || (readiness.step() == Step.FETCH_FROM_READY && isIdleFor(SLOW_NANOS));
+            reachesNoSeed = !known.has(Kind.READY) && known.rule().reachesNoSeed();
             report(readiness.obstacle(), known.rule().decide());
             act(known);
             onStep.accept(known, readiness);
@@ -222,15 +225,17 @@ final class Search {
         SeedCount seeds = SeedCount.of(
                 origin == Origin.SNAPSHOT ? joins.rememberedOutcomes() : joins.completeOutcomes(),
                 joins::listsNobodyAsReady);
+        List<String> deadEnds = seeds.hasSelf() ? List.of() : survey.reachingNoSeed();
         long since = majorityAt == null ? now : majorityAt;
-        majorityAt = seeds.isMajority() ? since : null;
+        majorityAt = seeds.isMajority() && deadEnds.isEmpty() ? since : null;
         long withBrokenSince = withBrokenAt == null ? now : withBrokenAt;
-        withBrokenAt = seeds.isMajorityWithBroken() ? withBrokenSince : null;
+        withBrokenAt = seeds.isMajorityWithBroken() && deadEnds.isEmpty() ? withBrokenSince : null;
         return new BootstrapRule(
                 lifecycle.bootstrap(),
                 waits.get(),
                 origin,
                 seeds,
+                deadEnds,
                 loop.snapshot().live() <= 1,
                 joins.inFirstRound(),
                 now - firstBegan,
@@ -243,9 +248,11 @@ final class Search {
         switch (readiness.step()) {
             case WAIT -> {
                 idleSince = loop.nanoTime();
-                // Otherwise all latecomers would begin to merge in the moment in which a long wait ends.
-                boolean leftToElders = survey.waitsAsLatecomer() && blocked;
-                if (readiness.obstacle() != null || leftToElders || (known.asking() && known.ownWait() == Wait.NONE)) {
+                // When a long wait ends, latecomers must not all merge at once, and a seed needs time for its own
+                // seeds.
+                boolean leftToOthers = blocked
+                        && (survey.waitsAsLatecomer() || !known.rule().seeds().hasSelf());
+                if (readiness.obstacle() != null || leftToOthers || (known.asking() && known.ownWait() == Wait.NONE)) {
                     askingAt = idleSince;
                 }
                 // With a ready member found, only the name check is left.

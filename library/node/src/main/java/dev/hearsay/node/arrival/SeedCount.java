@@ -18,6 +18,7 @@ import java.util.function.Predicate;
  * @param broken the hosts that refuse connections, while the platform lists none of their seed's members as ready
  * @param silent the addresses of the hosts that neither answer nor refuse; empty unless the platform lists nobody as ready
  * @param missing the hosts that have not answered
+ * @param hasSelf whether this member is one of the hosts
  * @param hasUnknownName whether a seed has no address
  * @param onLoopback whether there are seeds, and all have only loopback addresses
  */
@@ -27,6 +28,7 @@ record SeedCount(
         int hosts,
         List<String> silent,
         List<String> missing,
+        boolean hasSelf,
         boolean hasUnknownName,
         boolean onLoopback) {
     /** @param hasNoReadyMember whether the platform says so of a seed */
@@ -70,6 +72,7 @@ record SeedCount(
                         .map(SeedCount::label)
                         .distinct()
                         .toList(),
+                hasSelf,
                 outcomes.stream().anyMatch(each -> each.result().address().isEmpty()),
                 !outcomes.isEmpty() && outcomes.stream().allMatch(SeedOutcome::isOnLoopback));
     }

@@ -57,7 +57,9 @@ record Status(Kind kind, int live, int maxEntries, long maxBytes, Outlook outloo
         /** As far as it knows, it only needs time. */
         ADVANCING,
         /** It waits for something that may never happen. */
-        BLOCKED
+        BLOCKED,
+        /** None of its own seeds answers. Others have found it, because it is a seed of theirs. */
+        NO_SEED
     }
 
     /** Makes the status of a member whose limits are unknown. */

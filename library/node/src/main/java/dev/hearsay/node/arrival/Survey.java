@@ -228,6 +228,14 @@ final class Survey {
         return new Evidence.Answer(member.name(), contact.kind(), contact.timedOut, leads);
     }
 
+    /** Returns the members that wait for their own seeds, of which none answers. */
+    List<String> reachingNoSeed() {
+        return contacts.values().stream()
+                .filter(contact -> contact.status != null && contact.status.outlook() == Outlook.NO_SEED)
+                .map(contact -> contact.process.name())
+                .toList();
+    }
+
     private List<Member> awaitedElders() {
         return sample.elders().stream()
                 .filter(elder -> {

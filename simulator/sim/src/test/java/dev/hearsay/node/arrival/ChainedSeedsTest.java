@@ -1,0 +1,71 @@
+package dev.hearsay.node.arrival;
+
+import static dev.hearsay.node.arrival.Deployment.Outcome.READY;
+import static dev.hearsay.node.arrival.Deployment.Outcome.WAITS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.api.Bootstrap;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Members with different seeds, which lead to the first member only through each other. */
+class ChainedSeedsTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            n0 n0 n1 n2                         |  4 | false
+            n0 n0 n1 n2                         | 20 | false
+            n0 n0 n1 n2                         | 20 | true
+            n0 n0 n1 n2 n3 n4                   | 60 | false
+            n0 n0 n1 n1 n2 n2 n3                | 20 | true
+            n0 n0 n1 n2 n3 n4 n5 n6 n7 n8 n9 n9 | 20 | false
+            n1 n0                               | 20 | false
+            n3 n0 n1 n2                         | 20 | true
+            n1,n2 n0,n2 n0,n1                   | 20 | false
+            """)
+    void membersThatStartLastFirstFormOneCluster(String seeds, int secondsApart, boolean machinesAreOff) {
+        String[] seedsOf = seeds.split(" ", -1);
+        Deployment deployment = new Deployment(SimulatedClusters.of(seedsOf.length), Bootstrap.AUTO);
+        if (machinesAreOff) {
+            IntStream.range(0, seedsOf.length)
+                    .forEach(machine -> deployment.start(machine, "nowhere").powerOff(machine));
+        }
+
+        for (int machine = seedsOf.length - 1; machine >= 0; machine--) {
+            deployment.after(secondsApart).start(machine, seedsOf[machine]);
+        }
+
+        assertEquals(READY, deployment.outcome());
+        deployment.after(2);
+        for (int machine = 0; machine < seedsOf.length; machine++) {
+            assertEquals(
+                    seedsOf.length,
+                    deployment.clusters.cluster(machine).liveMembers().size());
+        }
+    }
+
+    @Test
+    void aChainThatIsCutOffFromItsClusterWaits() {
+        Deployment deployment = new Deployment(SimulatedClusters.of(4), Bootstrap.AUTO).form(2, "n0");
+
+        deployment.isolate(2, 3).start(2, "n1").start(3, "n2");
+
+        assertEquals(WAITS, deployment.outcome());
+        String reason = deployment.clusters.cluster(3).lifecycle().reason();
+        assertTrue(reason.contains("a member whose own seeds do not answer"), reason);
+        assertEquals(READY, deployment.heal().outcome());
+    }
+
+    @Test
+    void aSeedWithWrongSeedsDoesNotHoldUpTheOtherSeeds() {
+        Deployment deployment = new Deployment(SimulatedClusters.of(4), Bootstrap.AUTO);
+
+        deployment.start(0, "nowhere").after(20);
+        IntStream.range(1, 4).forEach(machine -> deployment.start(machine, "n0,n1,n2"));
+
+        assertEquals(READY, deployment.outcome());
+    }
+}
