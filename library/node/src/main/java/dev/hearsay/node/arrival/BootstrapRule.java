@@ -14,7 +14,7 @@ import java.util.List;
  * <pre>
  *   bootstrap is never                                   it waits
  *   always, or auto with every seed on loopback          at once
- *   its seeds lead to a member that reaches no seed      it waits, unless it is one of its own seeds
+ *   another starting member lacks its own majority       it waits, unless it is one of its own seeds
  *   more than half of the seeds have answered            after 3 s
  *   that many answer or are broken, and none is silent   after a minute
  *   otherwise                                            it waits
@@ -25,8 +25,8 @@ import java.util.List;
  * replaces broken pods only when a corrected one is ready. {@link BootstrapWaits} can only delay a bootstrap.
  *
  * @param origin where the counted seeds come from
- * @param deadEnds the starting members that reach no seed, and beyond which the cluster may lie. Empty for a member that is
- *     one of its own seeds
+ * @param deadEnds the starting members that lack their own majority, so that the cluster may lie beyond them. Empty for
+ *     a member that is one of its own seeds
  * @param alone whether the member knows no other
  * @param inFirstRound whether the seeds are being asked for the first time
  * @param searchNanos the time since the member's first search began
@@ -91,9 +91,9 @@ record BootstrapRule(
         return decide().nanos;
     }
 
-    /** Returns whether the member has asked its seeds, none has answered, and it may not bootstrap without them. */
-    boolean reachesNoSeed() {
-        return origin == Origin.SEEDS && !inFirstRound && seeds.answered() == 0 && decide().isEndless();
+    /** Returns whether the member has asked its seeds, and may not bootstrap until more of them answer. */
+    boolean lacksMajority() {
+        return origin == Origin.SEEDS && !inFirstRound && !seeds.isMajority() && decide().isEndless();
     }
 
     Wait minimumWait() {
@@ -113,7 +113,7 @@ record BootstrapRule(
         if (seeds.isMajority() && !deadEnds.isEmpty()) {
             return new Row(
                     FOREVER,
-                    ", and may not start a new one because its seeds lead to a member whose own seeds do not answer",
+                    ", and may not start a new one because its seeds lead to a member that waits for its own seeds",
                     ": " + some(deadEnds),
                     "Start that member's seeds, or give all members the same seeds");
         }

@@ -77,7 +77,7 @@ final class Search {
     private long logAfterNanos = SLOW_NANOS;
     private Readiness readiness = new Readiness(Step.WAIT, Kind.JOINING, NodeLifecycle.SEARCHES, null);
     private boolean blocked;
-    private boolean reachesNoSeed;
+    private boolean lacksMajority;
     private boolean stepDue;
     private boolean over;
 
@@ -112,7 +112,7 @@ final class Search {
     }
 
     Outlook outlook() {
-        return reachesNoSeed ? Outlook.NO_SEED : blocked ? Outlook.BLOCKED : Outlook.ADVANCING;
+        return lacksMajority ? Outlook.NO_MAJORITY : blocked ? Outlook.BLOCKED : Outlook.ADVANCING;
     }
 
     boolean isOver() {
@@ -186,7 +186,7 @@ final class Search {
             // Those that wait for this member may well reach a ready member that this one does not.
             blocked =
                     readiness.isBlocked(known) || (readiness.step() == Step.FETCH_FROM_READY && isIdleFor(SLOW_NANOS));
-            reachesNoSeed = !known.has(Kind.READY) && known.rule().reachesNoSeed();
+            lacksMajority = !known.has(Kind.READY) && known.rule().lacksMajority();
             report(readiness.obstacle(), known.rule().decide());
             act(known);
             onStep.accept(known, readiness);
@@ -225,7 +225,7 @@ final class Search {
         SeedCount seeds = SeedCount.of(
                 origin == Origin.SNAPSHOT ? joins.rememberedOutcomes() : joins.completeOutcomes(),
                 joins::listsNobodyAsReady);
-        List<String> deadEnds = seeds.hasSelf() ? List.of() : survey.reachingNoSeed();
+        List<String> deadEnds = seeds.hasSelf() ? List.of() : survey.lackingMajority();
         long since = majorityAt == null ? now : majorityAt;
         majorityAt = seeds.isMajority() && deadEnds.isEmpty() ? since : null;
         long withBrokenSince = withBrokenAt == null ? now : withBrokenAt;
@@ -248,8 +248,7 @@ final class Search {
         switch (readiness.step()) {
             case WAIT -> {
                 idleSince = loop.nanoTime();
-                // When a long wait ends, latecomers must not all merge at once, and a seed needs time for its own
-                // seeds.
+                // After a long wait, latecomers must not all merge at once, and a new seed must get to ask its own.
                 boolean leftToOthers = blocked
                         && (survey.waitsAsLatecomer() || !known.rule().seeds().hasSelf());
                 if (readiness.obstacle() != null || leftToOthers || (known.asking() && known.ownWait() == Wait.NONE)) {

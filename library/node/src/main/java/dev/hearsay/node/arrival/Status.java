@@ -58,8 +58,8 @@ record Status(Kind kind, int live, int maxEntries, long maxBytes, Outlook outloo
         ADVANCING,
         /** It waits for something that may never happen. */
         BLOCKED,
-        /** None of its own seeds answers. Others have found it, because it is a seed of theirs. */
-        NO_SEED
+        /** It waits for more of its own seeds, which may have the cluster's data. */
+        NO_MAJORITY
     }
 
     /** Makes the status of a member whose limits are unknown. */

@@ -228,10 +228,10 @@ final class Survey {
         return new Evidence.Answer(member.name(), contact.kind(), contact.timedOut, leads);
     }
 
-    /** Returns the members that wait for their own seeds, of which none answers. */
-    List<String> reachingNoSeed() {
+    /** Returns the members that wait for more of their own seeds. */
+    List<String> lackingMajority() {
         return contacts.values().stream()
-                .filter(contact -> contact.status != null && contact.status.outlook() == Outlook.NO_SEED)
+                .filter(contact -> contact.status != null && contact.status.outlook() == Outlook.NO_MAJORITY)
                 .map(contact -> contact.process.name())
                 .toList();
     }

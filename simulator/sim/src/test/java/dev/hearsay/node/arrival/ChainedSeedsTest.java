@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members with different seeds, which lead to the first member only through each other. */
 class ChainedSeedsTest {
@@ -47,15 +48,16 @@ class ChainedSeedsTest {
         }
     }
 
-    @Test
-    void aChainThatIsCutOffFromItsClusterWaits() {
+    @ParameterizedTest
+    @ValueSource(strings = {"n1", "n0,n1,n2", "n0,n1,n3"})
+    void aChainThatIsCutOffFromItsClusterWaits(String seeds) {
         Deployment deployment = new Deployment(SimulatedClusters.of(4), Bootstrap.AUTO).form(2, "n0");
 
-        deployment.isolate(2, 3).start(2, "n1").start(3, "n2");
+        deployment.isolate(2, 3).start(2, seeds).start(3, "n2");
 
         assertEquals(WAITS, deployment.outcome());
         String reason = deployment.clusters.cluster(3).lifecycle().reason();
-        assertTrue(reason.contains("a member whose own seeds do not answer"), reason);
+        assertTrue(reason.contains("a member that waits for its own seeds"), reason);
         assertEquals(READY, deployment.heal().outcome());
     }
 
