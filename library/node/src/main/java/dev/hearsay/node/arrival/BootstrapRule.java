@@ -115,7 +115,7 @@ record BootstrapRule(
                     FOREVER,
                     ", and may not start a new one because its seeds lead to a member that waits for its own seeds",
                     ": " + some(deadEnds),
-                    "Start that member's seeds, or give all members the same seeds");
+                    "Read that member's log, or give all members the same seeds");
         }
         if (seeds.isMajority()) {
             return after(Math.min(QUIET_NANOS - majorityNanos, BROKEN_NANOS - withBrokenNanos), "");

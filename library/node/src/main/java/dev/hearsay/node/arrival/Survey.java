@@ -230,10 +230,13 @@ final class Survey {
 
     /** Returns the members that wait for more of their own seeds. */
     List<String> lackingMajority() {
-        return contacts.values().stream()
-                .filter(contact -> contact.status != null && contact.status.outlook() == Outlook.NO_MAJORITY)
-                .map(contact -> contact.process.name())
-                .toList();
+        List<String> names = new ArrayList<>();
+        for (Contact contact : contacts.values()) {
+            if (contact.status != null && contact.status.outlook() == Outlook.NO_MAJORITY) {
+                names.add(contact.process.name());
+            }
+        }
+        return names;
     }
 
     private List<Member> awaitedElders() {
