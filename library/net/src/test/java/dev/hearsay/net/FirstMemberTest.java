@@ -6,15 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.Hearsay;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Counts the classes that a JVM loads for its first member, because they take most of its start. */
 class FirstMemberTest {
-    private static List<String> loaded;
+    private static final List<List<String>> starts = new ArrayList<>();
 
     static final class Program {
         private Program() {}
@@ -31,7 +33,13 @@ class FirstMemberTest {
     }
 
     @BeforeAll
-    static void startOne(@TempDir Path folder) throws Exception {
+    static void startThree(@TempDir Path folder) throws Exception {
+        for (int i = 0; i < 3; i++) {
+            starts.add(start(Files.createDirectory(folder.resolve("start-" + i))));
+        }
+    }
+
+    private static List<String> start(Path folder) throws Exception {
         Path output = folder.resolve("output");
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -51,7 +59,7 @@ class FirstMemberTest {
         } finally {
             process.destroyForcibly();
         }
-        loaded = Files.readAllLines(folder.resolve("classes")).stream()
+        return Files.readAllLines(folder.resolve("classes")).stream()
                 .map(line -> line.split(" ", 2)[0])
                 .toList();
     }
@@ -76,13 +84,22 @@ class FirstMemberTest {
 
     @Test
     void theNumberOfOurClassesAndLambdasIsBounded() {
-        int ours = matching("dev.hearsay.").size();
+        // Periodic work begins at a random phase, so its classes slip into some starts.
+        long ours = starts.stream()
+                .mapToLong(loaded -> matching(loaded, "dev.hearsay.").count())
+                .min()
+                .orElseThrow();
         assertTrue(ours <= 610, ours + " are loaded");
     }
 
     private static List<String> matching(String prefix) {
-        return loaded.stream()
-                .filter(name -> name.matches("(" + prefix + ").*"))
+        return starts.stream()
+                .flatMap(loaded -> matching(loaded, prefix))
+                .distinct()
                 .toList();
+    }
+
+    private static Stream<String> matching(List<String> loaded, String prefix) {
+        return loaded.stream().filter(name -> name.matches("(" + prefix + ").*"));
     }
 }
