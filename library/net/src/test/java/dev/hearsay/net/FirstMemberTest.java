@@ -6,17 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.Hearsay;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Counts the classes that a JVM loads for its first member, because they take most of its start. */
 class FirstMemberTest {
-    private static final List<List<String>> starts = new ArrayList<>();
+    private static List<String> loaded;
 
     static final class Program {
         private Program() {}
@@ -33,13 +31,7 @@ class FirstMemberTest {
     }
 
     @BeforeAll
-    static void startThree(@TempDir Path folder) throws Exception {
-        for (int i = 0; i < 3; i++) {
-            starts.add(start(Files.createDirectory(folder.resolve("start-" + i))));
-        }
-    }
-
-    private static List<String> start(Path folder) throws Exception {
+    static void startOne(@TempDir Path folder) throws Exception {
         Path output = folder.resolve("output");
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -59,7 +51,7 @@ class FirstMemberTest {
         } finally {
             process.destroyForcibly();
         }
-        return Files.readAllLines(folder.resolve("classes")).stream()
+        loaded = Files.readAllLines(folder.resolve("classes")).stream()
                 .map(line -> line.split(" ", 2)[0])
                 .toList();
     }
@@ -84,22 +76,13 @@ class FirstMemberTest {
 
     @Test
     void theNumberOfOurClassesAndLambdasIsBounded() {
-        // Periodic work begins at a random phase, so its classes slip into some starts.
-        long ours = starts.stream()
-                .mapToLong(loaded -> matching(loaded, "dev.hearsay.").count())
-                .min()
-                .orElseThrow();
+        int ours = matching("dev.hearsay.").size();
         assertTrue(ours <= 610, ours + " are loaded");
     }
 
     private static List<String> matching(String prefix) {
-        return starts.stream()
-                .flatMap(loaded -> matching(loaded, prefix))
-                .distinct()
+        return loaded.stream()
+                .filter(name -> name.matches("(" + prefix + ").*"))
                 .toList();
-    }
-
-    private static Stream<String> matching(List<String> loaded, String prefix) {
-        return loaded.stream().filter(name -> name.matches("(" + prefix + ").*"));
     }
 }

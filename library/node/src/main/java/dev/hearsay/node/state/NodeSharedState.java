@@ -240,6 +240,9 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     public boolean on(Event event) {
         if (event instanceof Event.StateChanged change) {
             onChanged(change);
+        } else if (event instanceof Event.MemberEvent) {
+            // A start brings such an event, and need not load the classes below.
+            return false;
         } else if (event instanceof Event.StateProgress progress) {
             sync.onProgress(progress.complete());
             watchers.onProgress(progress);
