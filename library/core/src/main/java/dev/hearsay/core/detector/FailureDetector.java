@@ -170,7 +170,7 @@ public final class FailureDetector implements Prober {
     private @Nullable Probe end(int number, long now, Outbox out) {
         Probe probe = probes.end(number);
         if (probe != null && probe.reason() == Probe.Reason.ROLL_CALL) {
-            call(rollCall.onEnd(probe.target(), each -> targets.isEligible(each, now), now), now, out);
+            call(rollCall.onEnd(probe, each -> targets.isEligible(each, now), now), now, out);
         }
         return probe;
     }
@@ -415,7 +415,7 @@ public final class FailureDetector implements Prober {
     /** Tells a few members that have answered the roll call, because gossip may reach only the dead. */
     private void mailAccusation(Member target, Outbox out) {
         Message.Suspect accusation = new Message.Suspect(target.name(), target.incarnation(), node.name());
-        rollCall.nextHelpers().forEach(helper -> out.send(helper.address(), accusation));
+        rollCall.nextToTell().forEach(member -> out.send(member.address(), accusation));
     }
 
     /**

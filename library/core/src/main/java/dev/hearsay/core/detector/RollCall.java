@@ -44,8 +44,14 @@ final class RollCall {
     /** The members whose ping is in flight. */
     private final Set<String> awaited = new HashSet<>();
 
-    /** The members that the last roll call need not ping again. The member table bounds it. */
+    /** The members that have answered, or whose silence has counted. The member table bounds it. */
+    private final Set<String> settled = new HashSet<>();
+
+    /** The members that are not pinged again for now. The member table bounds it. */
     private final Set<String> called = new HashSet<>();
+
+    /** Whether a ping that is in flight, or was sent with those, has settled a member. */
+    private boolean progresses;
 
     /** Whether this node has lagged, or lacked the budget for a ping. It would only add to an overload, so it ends the call. */
     private boolean isLate;
@@ -78,19 +84,28 @@ final class RollCall {
     /** Begins a roll call, and returns the members to ping. */
     List<Member> begin(Predicate<Member> eligible, long now) {
         present.clear();
+        settled.clear();
         called.clear();
         nextAt = now;
         return call(eligible, now);
     }
 
-    /** Notes that a member's probe has ended. After the last one, returns the members to ping next. */
-    List<Member> onEnd(Member member, Predicate<Member> eligible, long now) {
-        awaited.remove(member.name());
+    /** Notes that a probe has ended. After the last one, returns the members to ping next. */
+    List<Member> onEnd(Probe probe, Predicate<Member> eligible, long now) {
+        awaited.remove(probe.target().name());
+        if (probe.silenceCounts() || probe.refused()) {
+            settle(probe.target());
+        }
         isLate |= node.health().isLate();
         return awaited.isEmpty() && present.size() < ANSWERS && !isLate ? call(eligible, now) : List.of();
     }
 
     private List<Member> call(Predicate<Member> eligible, long now) {
+        if (progresses) {
+            // There is a helper now, or its nack was lost.
+            called.retainAll(settled);
+            progresses = false;
+        }
         List<Member> members = new ArrayList<>(Sampling.pickLive(
                 node.table(),
                 AT_ONCE,
@@ -104,20 +119,31 @@ final class RollCall {
     }
 
     void onAnswer(Member member) {
-        if (present.isEmpty()) {
-            // The earlier silences were no evidence, because there was no helper.
-            called.retainAll(awaited);
-        }
         present.add(member);
+        settle(member);
+    }
+
+    private void settle(Member member) {
+        settled.add(member.name());
+        progresses = true;
     }
 
     /** Returns up to {@code indirectProbes} of the members that have answered, taking them in turn. */
     List<Member> nextHelpers() {
-        List<Member> helpers = new ArrayList<>();
-        while (helpers.size() < Math.min(node.config().indirectProbes(), present.size())) {
+        return next(Math.min(node.config().indirectProbes(), present.size()));
+    }
+
+    /** Returns whom to tell of an accusation. If few have answered, they get several copies, because nobody else tells them. */
+    List<Member> nextToTell() {
+        return next(present.isEmpty() ? 0 : node.config().indirectProbes());
+    }
+
+    private List<Member> next(int count) {
+        List<Member> members = new ArrayList<>();
+        while (members.size() < count) {
             nextHelper = (nextHelper + 1) % present.size();
-            helpers.add(present.get(nextHelper));
+            members.add(present.get(nextHelper));
         }
-        return helpers;
+        return members;
     }
 }

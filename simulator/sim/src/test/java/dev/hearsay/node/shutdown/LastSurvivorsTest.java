@@ -65,18 +65,23 @@ class LastSurvivorsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "20, false, 3",
-        "20, false, 5",
-        "20, false, 6",
-        "60, false, 1",
-        "40, true, 1",
-        "60, true, 2",
-        "80, true, 3"
+        "20, false, 0, 3",
+        "20, false, 0, 5",
+        "20, false, 0, 6",
+        "60, false, 0, 1",
+        "40, true, 0, 1",
+        "60, true, 0, 2",
+        "80, true, 0, 3",
+        "30, true, 0.02, 1",
+        "30, true, 0.02, 2",
+        "30, true, 0.02, 3",
+        "30, true, 0.02, 4"
     })
-    void theSurvivorGetsThePartitions(int members, boolean powerLoss, int seed) {
+    void theSurvivorGetsThePartitions(int members, boolean powerLoss, double packetLoss, int seed) {
         try (SimulatedClusters sim = SimulatedClusters.of(members)
                 .seed(seed)
                 .seeds(0, 1, 2)
+                .loss(packetLoss)
                 .together()
                 .start()) {
             List<Map<Integer, String>> held = IntStream.range(0, members)
