@@ -14,7 +14,7 @@ import java.util.List;
  * <pre>
  *   bootstrap is never                                   it waits
  *   always, or auto with every seed on loopback          at once
- *   another starting member lacks its own majority       it waits, unless it is one of its own seeds
+ *   the majority may rest on members that lack theirs    it waits
  *   more than half of the seeds have answered            after 3 s
  *   that many answer or are broken, and none is silent   after a minute
  *   otherwise                                            it waits
@@ -25,8 +25,7 @@ import java.util.List;
  * replaces broken pods only when a corrected one is ready. {@link BootstrapWaits} can only delay a bootstrap.
  *
  * @param origin where the counted seeds come from
- * @param deadEnds the starting members that lack their own majority, so that the cluster may lie beyond them. Empty for
- *     a member that is one of its own seeds
+ * @param deadEnds the starting members that lack their own majority, so that the cluster may lie beyond them
  * @param alone whether the member knows no other
  * @param inFirstRound whether the seeds are being asked for the first time
  * @param searchNanos the time since the member's first search began
@@ -110,10 +109,10 @@ record BootstrapRule(
             boolean missesSeed = origin == Origin.SEEDS && alone && seeds.answered() < seeds.hosts();
             return after(missesSeed ? waits.alone().toNanos() - seedsNanos : 0, "");
         }
-        if (seeds.isMajority() && !deadEnds.isEmpty()) {
+        if (seeds.isMajority() && !seeds.isMajorityDespite(deadEnds.size())) {
             return new Row(
                     FOREVER,
-                    ", and may not start a new one because its seeds lead to a member that waits for its own seeds",
+                    ", and may not start a new one while it knows a member that waits for its own seeds",
                     ": " + some(deadEnds),
                     "Read that member's log, or give all members the same seeds");
         }

@@ -16,11 +16,15 @@ import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.join.SeedOutcome;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.runtime.PublishedView;
+import dev.hearsay.node.runtime.SeedAnswer;
 import dev.hearsay.node.state.NodeSharedState;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -186,7 +190,7 @@ final class Search {
             // Those that wait for this member may well reach a ready member that this one does not.
             blocked =
                     readiness.isBlocked(known) || (readiness.step() == Step.FETCH_FROM_READY && isIdleFor(SLOW_NANOS));
-            lacksMajority = !known.has(Kind.READY) && known.rule().lacksMajority();
+            lacksMajority = !known.has(Kind.READY) && known.rule().lacksMajority() && !listsMostSeeds();
             report(readiness.obstacle(), known.rule().decide());
             act(known);
             onStep.accept(known, readiness);
@@ -225,9 +229,9 @@ final class Search {
         SeedCount seeds = SeedCount.of(
                 origin == Origin.SNAPSHOT ? joins.rememberedOutcomes() : joins.completeOutcomes(),
                 joins::listsNobodyAsReady);
-        List<String> deadEnds = seeds.hasSelf() ? List.of() : survey.lackingMajority();
+        List<String> deadEnds = survey.lackingMajority();
         long since = majorityAt == null ? now : majorityAt;
-        majorityAt = seeds.isMajority() && deadEnds.isEmpty() ? since : null;
+        majorityAt = seeds.isMajorityDespite(deadEnds.size()) ? since : null;
         long withBrokenSince = withBrokenAt == null ? now : withBrokenAt;
         withBrokenAt = seeds.isMajorityWithBroken() && deadEnds.isEmpty() ? withBrokenSince : null;
         return new BootstrapRule(
@@ -244,14 +248,27 @@ final class Search {
                 now - withBrokenSince);
     }
 
+    /** A seed that has just called counts only in the next round, and must not be held up by this member until then. */
+    private boolean listsMostSeeds() {
+        PublishedView view = loop.snapshot();
+        Set<String> live = view.members().subList(0, view.live()).stream()
+                .map(member -> member.address().toString())
+                .collect(Collectors.toSet());
+        List<SeedOutcome> seeds = joins.completeOutcomes().stream()
+                .map(seed -> seed.kind() != SeedAnswer.SELF
+                                && live.contains(seed.result().address())
+                        ? seed.withKind(SeedAnswer.JOINED)
+                        : seed)
+                .toList();
+        return SeedCount.of(seeds, joins::listsNobodyAsReady).isMajority();
+    }
+
     private void act(Evidence known) {
         switch (readiness.step()) {
             case WAIT -> {
                 idleSince = loop.nanoTime();
                 // After a long wait, latecomers must not all merge at once, and a new seed must get to ask its own.
-                boolean leftToOthers = blocked
-                        && (survey.waitsAsLatecomer() || !known.rule().seeds().hasSelf());
-                if (readiness.obstacle() != null || leftToOthers || (known.asking() && known.ownWait() == Wait.NONE)) {
+                if (readiness.obstacle() != null || blocked || (known.asking() && known.ownWait() == Wait.NONE)) {
                     askingAt = idleSince;
                 }
                 // With a ready member found, only the name check is left.

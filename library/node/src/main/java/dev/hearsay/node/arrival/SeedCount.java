@@ -81,6 +81,14 @@ record SeedCount(
         return 2 * answered > hosts;
     }
 
+    /**
+     * Returns whether the majority holds although so many other members lack their own. Any answer may rest on such a member,
+     * through a chain of seeds. So each takes one answer away, and all of them from a member that is no seed.
+     */
+    boolean isMajorityDespite(int lacking) {
+        return lacking == 0 ? isMajority() : hasSelf && 2 * Math.max(1, answered - lacking) > hosts;
+    }
+
     /** A silent host may be cut off with the data, and the platform calls it unready too. Broken hosts do not outvote it. */
     boolean isMajorityWithBroken() {
         return silent.isEmpty() && 2 * (answered + broken) > hosts;

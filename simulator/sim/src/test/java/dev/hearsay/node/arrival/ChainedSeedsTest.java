@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Bootstrap;
+import dev.hearsay.node.arrival.Deployment.Outcome;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members with different seeds, which lead to the first member only through each other. */
 class ChainedSeedsTest {
@@ -23,6 +23,10 @@ class ChainedSeedsTest {
             n0 n0 n1 n2 n3 n4                   | 60 | false
             n0 n0 n1 n1 n2 n2 n3                | 20 | true
             n0 n0 n1 n2 n3 n4 n5 n6 n7 n8 n9 n9 | 20 | false
+            n0 n0 n1 n2 n3,n4                   | 20 | false
+            n0 n0,n1 n1,n2 n2,n3                | 20 | false
+            n0 n0,n1 n1,n2 n2,n3                | 20 | true
+            n0 n0,n1 n1,n2 n2,n3 n3,n4 n4,n5    | 20 | false
             n1 n0                               | 20 | false
             n3 n0 n1 n2                         | 20 | true
             n1,n2 n0,n2 n0,n1                   | 20 | false
@@ -49,16 +53,42 @@ class ChainedSeedsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"n1", "n0,n1,n2", "n0,n1,n3"})
-    void aChainThatIsCutOffFromItsClusterWaits(String seeds) {
+    @CsvSource(delimiter = '|', textBlock = """
+            n1       | n2
+            n0,n1,n2 | n2
+            n0,n1,n3 | n2
+            n1       | n2,n3
+            """)
+    void aChainThatIsCutOffFromItsClusterWaits(String seeds, String seedsOfNext) {
         Deployment deployment = new Deployment(SimulatedClusters.of(4), Bootstrap.AUTO).form(2, "n0");
 
-        deployment.isolate(2, 3).start(2, seeds).start(3, "n2");
+        deployment.isolate(2, 3).start(2, seeds).start(3, seedsOfNext);
 
         assertEquals(WAITS, deployment.outcome());
         String reason = deployment.clusters.cluster(3).lifecycle().reason();
         assertTrue(reason.contains("a member that waits for its own seeds"), reason);
         assertEquals(READY, deployment.heal().outcome());
+    }
+
+    @Test
+    void aClientThatListsItselfAndACutOffSeedWaits() {
+        aChainThatIsCutOffFromItsClusterWaits("n0,n1,n2", "n2,n3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            n0       | 1 | READY
+            n0,n1,n2 | 3 | READY
+            n0,n1    | 2 | WAITS
+            """)
+    void aClientThatLacksItsMajorityTakesOneAnswerAway(String seeds, int running, Outcome outcome) {
+        Deployment deployment = new Deployment(SimulatedClusters.of(4), Bootstrap.AUTO);
+
+        deployment.start(3, "n0,nowhere,elsewhere").after(20).start(0, seeds).after(20);
+        IntStream.range(1, running).forEach(machine -> deployment.start(machine, seeds));
+
+        assertEquals(outcome, deployment.outcome());
+        assertEquals(READY, deployment.stop(3).outcome());
     }
 
     @Test
