@@ -21,6 +21,7 @@ import dev.hearsay.node.runtime.SeedAnswer;
 import dev.hearsay.node.state.NodeSharedState;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -253,7 +254,7 @@ final class Search {
         PublishedView view = loop.snapshot();
         Set<String> live = view.members().subList(0, view.live()).stream()
                 .map(member -> member.address().toString())
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(TreeSet::new));
         List<SeedOutcome> seeds = joins.completeOutcomes().stream()
                 .map(seed -> seed.kind() != SeedAnswer.SELF
                                 && live.contains(seed.result().address())
