@@ -92,7 +92,11 @@ record BootstrapRule(
 
     /** Returns whether the member has asked its seeds, and may not bootstrap until more of them answer. */
     boolean lacksMajority() {
-        return origin == Origin.SEEDS && !inFirstRound && !seeds.isMajority() && decide().isEndless();
+        return mode != Bootstrap.NEVER
+                && origin == Origin.SEEDS
+                && !inFirstRound
+                && !seeds.isMajority()
+                && decide().isEndless();
     }
 
     Wait minimumWait() {

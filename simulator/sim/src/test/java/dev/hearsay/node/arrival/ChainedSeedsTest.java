@@ -92,6 +92,16 @@ class ChainedSeedsTest {
     }
 
     @Test
+    void aJobThatLacksItsMajorityHoldsNobodyUp() {
+        Deployment deployment = new Deployment(SimulatedClusters.of(4), Bootstrap.AUTO);
+        deployment.start(3, "n0,n2").clusters.cluster(3).lifecycle().bootstrap(Bootstrap.NEVER);
+
+        deployment.after(20).start(0, "n0,n1,n2").after(20).start(1, "n0,n1,n2");
+
+        assertEquals(READY, deployment.outcome());
+    }
+
+    @Test
     void aSeedWithWrongSeedsDoesNotHoldUpTheOtherSeeds() {
         Deployment deployment = new Deployment(SimulatedClusters.of(4), Bootstrap.AUTO);
 
