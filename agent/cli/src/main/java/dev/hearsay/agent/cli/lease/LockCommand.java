@@ -17,7 +17,6 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -64,10 +63,6 @@ public final class LockCommand extends ClientCommand {
 
     private static final int LOST = 76;
     private static final int CANNOT_START = 127;
-
-    /** The signals that are passed on, and the exit code if one ends the wait. The JVM keeps QUIT to itself. */
-    private static final Map<String, Integer> SIGNALS =
-            Map.of("HUP", 129, "INT", 130, "USR1", 138, "USR2", 140, "ALRM", 142, "TERM", 143);
 
     /** The errors of an agent that is stopping or starting. The protocol has only texts. */
     private static final Pattern RESTARTING =
@@ -187,7 +182,7 @@ public final class LockCommand extends ClientCommand {
         var _ = decided.completeOnTimeout(null, timeoutNanos, TimeUnit.NANOSECONDS);
         // All that can be prepared is, while another may still hold the name.
         try (GuardedProcess process = new GuardedProcess(Inheritance.ofThisProcess())) {
-            SIGNALS.forEach((signal, code) -> Signals.on(signal, () -> {
+            SignalRelay.EXIT_CODES.forEach((signal, code) -> Signals.on(signal, () -> {
                 process.passSignal(signal);
                 decided.complete(code);
             }));

@@ -5,15 +5,21 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Passes a signal on to a command, unless the command has got it too, as from Ctrl-C or systemd. Java cannot see where a
- * signal was aimed. So an idle shell runs in the same process group as a witness: a signal to the group ends it.
- * Not thread-safe.
+ * signal was aimed. So an idle shell runs in the same process group as a witness: a signal to the group ends it,
+ * with that signal's exit code. Not thread-safe.
  */
 final class SignalRelay implements AutoCloseable {
+    /** The signals that are passed on, and the exit code of a process that each ends. The JVM keeps QUIT to itself. */
+    static final Map<String, Integer> EXIT_CODES =
+            Map.of("HUP", 129, "INT", 130, "USR1", 138, "USR2", 140, "ALRM", 142, "TERM", 143);
+
     /** How long the witness may take to end, which delays a signal that was sent to this process alone. */
     private static final long WITNESS_MILLIS = 250;
 
@@ -23,8 +29,10 @@ final class SignalRelay implements AutoCloseable {
     void prepare() {
         try {
             if (witness == null || !witness.isAlive()) {
-                // The JVM never reports QUIT, so a witness that it had ended would swallow the next signal.
-                witness = new ProcessBuilder("sh", "-c", "trap '' QUIT; read -r line").start();
+                // The JVM never reports QUIT, so a witness that it had ended would not be replaced.
+                StringBuilder script = new StringBuilder("trap '' QUIT; ");
+                EXIT_CODES.forEach((signal, code) -> script.append("trap 'exit " + code + "' " + signal + "; "));
+                witness = new ProcessBuilder("sh", "-c", script + "read -r line").start();
             }
         } catch (IOException e) {
             witness = null;
@@ -34,7 +42,10 @@ final class SignalRelay implements AutoCloseable {
     /** Takes a signal's name, such as {@code HUP}. Returns whether the command's whole group has got it. */
     boolean pass(String signal, ProcessHandle command) {
         try {
-            if (witness != null && witness.waitFor(WITNESS_MILLIS, TimeUnit.MILLISECONDS)) {
+            // Each signal has its own thread, so this one may have overtaken the one that has ended the witness.
+            if (witness != null
+                    && witness.waitFor(WITNESS_MILLIS, TimeUnit.MILLISECONDS)
+                    && Objects.equals(EXIT_CODES.get(signal), witness.exitValue())) {
                 prepare();
                 if (sharesGroup(command)) {
                     return true;
