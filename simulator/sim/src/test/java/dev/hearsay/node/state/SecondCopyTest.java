@@ -19,6 +19,7 @@ import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.sim.Network;
+import dev.hearsay.sim.Simulation;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import java.time.Duration;
@@ -161,6 +162,34 @@ class SecondCopyTest {
         pool.run(ofSeconds(3));
         assertFalse(write.isDone());
         pool.heal().await(write, ofSeconds(7));
+    }
+
+    /** After such a cut, TCP's next retry is due beyond the tenth second. The seeds vary the phases of the links' timers. */
+    @ParameterizedTest
+    @CsvSource({"3, 7", "3, 8", "5, 8", "5, 9"})
+    void writeCompletesAfterACutThatHasStalledItsLinks(int members, int cutSeconds) {
+        for (int seed = 1; seed <= 24; seed++) {
+            start(members(members).seed(seed).network(Network.fixed(ofMillis(50))));
+            pool.await(map(at(0).confirmedByAll()).put("k", "before"), ofSeconds(5));
+            pool.run(ofMillis(seed % 12 * 400L)).isolate(0).after(ofSeconds(cutSeconds), pool::heal);
+
+            pool.await(map(at(0)).put("k", "v"), ofSeconds(14));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 20", "true, 30"})
+    void writerThatHearsOthersButCannotReachThemFailsInTheEnd(boolean forAll, int mostSeconds) {
+        start(members(3));
+        Simulation network = pool.simulation();
+        network.cut(List.of(network.node(0)), List.of(network.node(1), network.node(2)));
+        Duration began = pool.now();
+
+        assertTrue(failure(map(forAll ? at(0).confirmedByAll() : at(0)).put("k", "v"))
+                .mayHaveTakenEffect());
+        assertTrue(counted(0, Counter.REFUTATIONS) > 0);
+        assertTrue(
+                pool.now().minus(began).toSeconds() <= mostSeconds, pool.now().minus(began)::toString);
     }
 
     @Test
