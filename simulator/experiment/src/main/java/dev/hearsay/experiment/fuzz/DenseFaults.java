@@ -21,6 +21,7 @@ final class DenseFaults {
     static List<Object> make(Dice dice, int members) {
         List<Object> faults = new ArrayList<>();
         List<Long> times = new ArrayList<>();
+        Rollbacks rollbacks = new Rollbacks(members);
         long at = 2_000;
         for (int left = dice.between(4, 12); left > 0; left--) {
             times.add(at);
@@ -41,25 +42,24 @@ final class DenseFaults {
                 }
                 case 1 -> faults.add(fault(at, dice.pick(down, lasting), "crash", who));
                 case 2 -> faults.add(fault(at, lasting, "partition", keys("between", who)));
-                default ->
-                    faults.add(
-                            fault(at, down, "restore", keys("who", who, "copied-at", Dice.millis(dice.pick(times)))));
+                default -> faults.add(fault(at, down, "restore", rollbacks.add(at, first, count, dice.pick(times))));
             }
         }
         if (dice.chance(25)) {
-            addOldStores(dice, members, at + QUIET_MILLIS, times, faults);
+            addOldStores(dice, members, at + QUIET_MILLIS, times, rollbacks, faults);
         }
         return faults;
     }
 
     /** All clocks are set back, and then old stores return with values and tombstones that the others may have dropped. */
-    private static void addOldStores(Dice dice, int members, long at, List<Long> copyTimes, List<Object> faults) {
+    private static void addOldStores(
+            Dice dice, int members, long at, List<Long> copyTimes, Rollbacks rollbacks, List<Object> faults) {
         faults.add(
                 fault(at, 30_000, "set-clock", keys("who", "all", "by", -dice.spread(1_000, MAX_ERROR_SECONDS) + "s")));
         for (int step = 1; step <= 4; step++) {
             long when = at + step * 6_000L;
-            String copiedAt = Dice.millis(copyTimes.get(step * (copyTimes.size() - 1) / 4));
-            faults.add(fault(when, 100, "restore", keys("who", "n0", "copied-at", copiedAt)));
+            long copiedAt = copyTimes.get(step * (copyTimes.size() - 1) / 4);
+            faults.add(fault(when, 100, "restore", rollbacks.add(when, 0, 1, copiedAt)));
             faults.add(fault(when + 3_000, 100, "crash", "n" + dice.between(1, members - 1)));
         }
     }
