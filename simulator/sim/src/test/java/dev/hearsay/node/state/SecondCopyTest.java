@@ -177,19 +177,49 @@ class SecondCopyTest {
         }
     }
 
+    /** The writer refutes its accusations during the cut, and none afterwards. */
+    @ParameterizedTest
+    @CsvSource({"3, 7", "3, 9", "5, 8"})
+    void writeCompletesAfterACutOfTheWritersOwnPackets(int members, int cutSeconds) {
+        for (int seed = 1; seed <= 12; seed++) {
+            pool = SimulatedClusters.of(members).seed(seed).start().joinAll(ofMinutes(1));
+            pool.run(ofMillis(10_000 + seed * 137L));
+            muteWriter();
+            pool.after(ofSeconds(cutSeconds), pool::heal);
+
+            pool.await(map(at(0)).put("k", "v"), ofSeconds(15));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 11", "3, 11", "3, 60", "5, 25"})
+    void writeOutlastsAPauseOfItsWriter(int members, int pauseSeconds) {
+        start(members(members).network(Network.fixed(ofMillis(1))));
+        CompletableFuture<Void> write = map(at(0)).put("k", "v");
+        pool.run(Duration.ofNanos(100_000)).pause(0).run(ofSeconds(pauseSeconds));
+        assertFalse(write.isDone());
+
+        pool.resume(0).await(write, ofSeconds(5));
+    }
+
+    private void muteWriter() {
+        Simulation network = pool.simulation();
+        network.cut(
+                List.of(network.node(0)),
+                IntStream.range(1, pool.size()).mapToObj(network::node).toList());
+    }
+
     @ParameterizedTest
     @CsvSource({"false, 20", "true, 30"})
-    void writerThatHearsOthersButCannotReachThemFailsInTheEnd(boolean forAll, int mostSeconds) {
+    void writerThatHearsOthersButCannotReachThemFailsInTheEnd(boolean forAll, int seconds) {
         start(members(3));
-        Simulation network = pool.simulation();
-        network.cut(List.of(network.node(0)), List.of(network.node(1), network.node(2)));
+        muteWriter();
         Duration began = pool.now();
 
         assertTrue(failure(map(forAll ? at(0).confirmedByAll() : at(0)).put("k", "v"))
                 .mayHaveTakenEffect());
         assertTrue(counted(0, Counter.REFUTATIONS) > 0);
-        assertTrue(
-                pool.now().minus(began).toSeconds() <= mostSeconds, pool.now().minus(began)::toString);
+        assertEquals(seconds, pool.now().minus(began).toSeconds());
     }
 
     @Test

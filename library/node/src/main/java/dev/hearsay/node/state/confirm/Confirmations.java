@@ -1,6 +1,5 @@
 package dev.hearsay.node.state.confirm;
 
-import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.Onward;
@@ -49,12 +48,6 @@ public final class Confirmations {
     /** When a round last found the timeouts of writes suspended, or else when this object was made. */
     private long suspendedAt;
 
-    /** How many accusations this member had refuted when a round last looked. */
-    private long refutations;
-
-    /** When a round last found more of them, or else when this object was made. */
-    private long refutedAt;
-
     private boolean ticking;
 
     /** Hears how a round has ended. */
@@ -67,7 +60,6 @@ public final class Confirmations {
         this.context = context;
         this.exchange = new EntryExchange(context, state, store);
         this.suspendedAt = context.loop().nanoTime();
-        this.refutedAt = suspendedAt;
     }
 
     /** Lets the member confirm the entries of other members. */
@@ -93,24 +85,10 @@ public final class Confirmations {
      * @param since when their timeout begins, unless the member looks for its cluster beyond that time
      */
     void startWrites(Confirmation confirmation, List<Entry> entries, Onward onward, long since, Outcome outcome) {
-        start(new Round(
-                confirmation.quorum(), entries, null, onward, () -> deadline(confirmation, since), true, outcome));
-    }
-
-    /**
-     * By default only silence times out. A member hears of an accusation when its cut has ended, but its links can stay stalled
-     * for seconds, until TCP's next retry. So the timeout begins again. It at most doubles, because a cut may be one-way.
-     */
-    private long deadline(Confirmation confirmation, long since) {
         long timeout = confirmation.timeout().toNanos();
-        long began = suspendedAt - since > 0 ? suspendedAt : since;
-        return began + timeout + (confirmation.isDefault() ? Math.clamp(refutedAt - began, 0, timeout) : 0);
-    }
-
-    private void noteRefutations(long now) {
-        long count = context.loop().snapshot().figures().get(Counter.REFUTATIONS);
-        refutedAt = count == refutations ? refutedAt : now;
-        refutations = count;
+        LongSupplier plain = () -> (suspendedAt - since > 0 ? suspendedAt : since) + timeout;
+        LongSupplier deadline = confirmation.isDefault() ? new SilenceDeadline(context.loop(), plain, timeout) : plain;
+        start(new Round(confirmation.quorum(), entries, null, onward, deadline, true, outcome));
     }
 
     private void start(Round round) {
@@ -182,7 +160,6 @@ public final class Confirmations {
             Demand demand = quorum.demand(exchange.confirmers(), tally);
             boolean suspended = awaitsJoin && context.lifecycle().suspendsTimeouts();
             suspendedAt = suspended ? now : suspendedAt;
-            noteRefutations(now);
             boolean overdue = now - deadline.getAsLong() >= 0;
             if (demand.members().isEmpty() && !context.lifecycle().hasArrived()) {
                 context.promises().limiter().onNobodyConfirms();
