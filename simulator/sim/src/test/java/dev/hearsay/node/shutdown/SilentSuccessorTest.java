@@ -66,6 +66,21 @@ class SilentSuccessorTest {
         assertEquals("paid", orders(0).get("k"));
     }
 
+    /** Its pauses keep the member from suspecting the others. */
+    @Test
+    void writesArriveIfACutEndsWhileTheMemberKeepsPausing() {
+        pool.isolate(2).after(ofSeconds(18), pool::heal);
+        for (int second = 0; second < 18; second++) {
+            pool.after(ofSeconds(second), () -> pool.pause(2));
+            pool.after(ofSeconds(second).plusMillis(500), () -> pool.resume(2));
+        }
+        write(2);
+
+        assertFalse(stop(2, ofSeconds(25)).lostData());
+        pool.run(MINUTE);
+        assertEquals("paid", orders(0).get("k"));
+    }
+
     @Test
     void writesThatStayBehindAreReportedAndReturnWithTheFile() {
         pool.isolate(2);

@@ -165,7 +165,7 @@ public final class StateHandoff {
         refreshCandidates();
         // The driver times out a silent stream.
         boolean streaming = step == Step.OFFERING || exchange.streaming();
-        if (now - begunAt >= limitNanos || (!streaming && now - progressAt >= PATIENCE_NANOS)) {
+        if (now - begunAt >= limitNanos || (!streaming && now - progressAt >= PATIENCE_NANOS && !awaitsFirstAnswer())) {
             end(second, out);
         } else if (successor != null && !partners.isRunning(successor.name())) {
             compare(now, out);
@@ -178,6 +178,14 @@ public final class StateHandoff {
             compare(now, out);
         }
         tickAgain(now, out);
+    }
+
+    /**
+     * A node that keeps pausing suspects nobody, even if it is cut off. Members that it lists as alive would never count as
+     * {@linkplain #hasNewCandidate new candidates}, so it keeps asking them.
+     */
+    private boolean awaitsFirstAnswer() {
+        return successor != null && !second && !isTransferring() && !candidates.isEmpty();
     }
 
     private void tickAgain(long now, Outbox out) {
