@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>{@link UnconfirmedWriteException} if no other member has confirmed anything for 10 s (20 s if this one
- *       still hears from them), or at once if too many writes are waiting for that: the write has taken place and spreads later
+ *       has had to refute a suspicion meanwhile), or at once if too many writes are waiting for that: the write has taken
+ *       place and spreads later
  *   <li>{@link IllegalArgumentException} if a name, a key or a value is too long; the message has the limit
  *   <li>{@link dev.hearsay.core.state.StateOverrun} if callers that do not wait write faster than this member may
  *       send, or queue a quarter of the heap while the event loop cannot run: retry later
