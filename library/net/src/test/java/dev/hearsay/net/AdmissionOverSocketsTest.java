@@ -97,9 +97,11 @@ class AdmissionOverSocketsTest {
         assertEquals("refused: more than 1 at once", refusal(a, strict));
         assertEquals(1, strict.members().size());
         assertEquals(Optional.empty(), a.member("strict"));
+        Await.until("it is counted once", () -> Nodes.stat(strict, "hearsay.merges_refused") == 1);
         // Here the others have merged already when the veto comes, and will gossip to the node.
         assertEquals("rejected: more than 1 at once", refusal(strict, a));
-        Await.until("both are counted", () -> Nodes.stat(strict, "hearsay.merges_refused") == 2);
+        // The node may then ask a member that it has heard of for the others, and refuse those again.
+        Await.until("both are counted", () -> Nodes.stat(strict, "hearsay.merges_refused") >= 2);
     }
 
     @Test
