@@ -54,6 +54,7 @@ final class Experiment {
     private final Testbed testbed;
     private final int size;
     private final Map<Figure, List<Double>> figures = new EnumMap<>(Figure.class);
+    private final List<String> writes = new ArrayList<>();
 
     private Experiment(Testbed testbed, int size) {
         this.testbed = testbed;
@@ -134,6 +135,18 @@ final class Experiment {
         add(Figure.UPDATE_SHUTDOWN_SECONDS, longest / 1e9);
         add(Figure.UPDATE_CPU, (perMember(Total.CPU_NANOS) - cpu) / 1e6);
         add(Figure.UPDATE_PAYLOAD, (perMember(Total.PAYLOAD_BYTES) - payload) / 1000);
+        if (!writes.isEmpty()) {
+            add(Figure.UPDATE_MISSING_WRITES, missingWrites());
+            add(Figure.UPDATE_LOSS_REPORTS, testbed.seen(Sightings.OWN_LOSS).members());
+        }
+    }
+
+    private int missingWrites() throws Exception {
+        int missing = 0;
+        for (String write : writes) {
+            missing += testbed.holders(write) == size ? 0 : 1;
+        }
+        return missing;
     }
 
     /** Returns the datagrams that a member sends in a second. */
@@ -160,6 +173,9 @@ final class Experiment {
         for (int i = 0; i < NEWS; i++) {
             String name = news.name() + i;
             long sent = testbed.send(news, (7 + 31 * i) % size, name);
+            if (news == News.WRITE) {
+                writes.add(name);
+            }
             testbed.pass(NEWS_INTERVAL);
             add(delay, (awaitSeen(name, size) - sent) / 1e6);
         }

@@ -24,6 +24,8 @@ enum Figure {
     UPDATE_SHUTDOWN_SECONDS("update: longest shutdown, s"),
     UPDATE_CPU("update: CPU, ms"),
     UPDATE_PAYLOAD("update: payload, kB", 180),
+    UPDATE_MISSING_WRITES("update: writes that a new member lacks", 0),
+    UPDATE_LOSS_REPORTS("update: members that reported a loss", 0),
     FALSE_FAILURES("members that declared a healthy one failed", 0),
     PAUSES("pauses of 250 ms or more");
 

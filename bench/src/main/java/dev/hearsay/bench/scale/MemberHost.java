@@ -72,6 +72,7 @@ public final class MemberHost {
                 Sightings.send(from, Testbed.News.valueOf(arguments.get(0)), arguments.get(2));
                 yield now;
             }
+            case "holders" -> Sightings.holders(members.values(), arguments.get(0));
             case "seen" -> {
                 Sightings.Tally tally = sightings.tally(arguments.get(0));
                 yield tally.members() + " " + tally.last();

@@ -84,6 +84,11 @@ final class RealMembers extends ProcessTestbed {
     }
 
     @Override
+    public int holders(String write) throws IOException {
+        return (int) sum("holders " + write);
+    }
+
+    @Override
     public Sightings.Tally seen(String what) throws IOException {
         Sightings.Tally all = Sightings.Tally.NOBODY;
         for (Host host : hosts) {

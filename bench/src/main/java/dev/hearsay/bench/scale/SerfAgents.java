@@ -37,6 +37,11 @@ final class SerfAgents extends ProcessTestbed {
     }
 
     @Override
+    public int holders(String write) {
+        throw new UnsupportedOperationException("Serf has no shared state");
+    }
+
+    @Override
     public void shutDown(int member) {
         throw new UnsupportedOperationException("Serf's agents take no part in the rolling update");
     }

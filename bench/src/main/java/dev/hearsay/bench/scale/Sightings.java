@@ -3,7 +3,9 @@ package dev.hearsay.bench.scale;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.MemberEvent;
+import dev.hearsay.api.ShutdownReport;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -12,6 +14,7 @@ import java.util.function.LongSupplier;
 final class Sightings {
     static final String FALSE_SUSPICION = "false-suspicion";
     static final String FALSE_FAILURE = "false-failure";
+    static final String OWN_LOSS = "own-loss";
 
     /** The value of each event and write. */
     static final String PAYLOAD = "x".repeat(20);
@@ -57,13 +60,25 @@ final class Sightings {
         }
     }
 
+    /** Returns how many of these members have the write with that name. */
+    static int holders(Collection<Cluster> members, String write) {
+        return (int) members.stream()
+                .filter(member -> PAYLOAD.equals(member.state().map(MAP, Codec.TEXT).get(write)))
+                .count();
+    }
+
     /** Records what that member sees from here on. */
     void watch(int member, Cluster cluster) {
         cluster.listen(
                 event -> onMemberEvent(member, event.kind(), event.member().name()));
         cluster.onUserEvent(event -> add(member, event.name()));
         cluster.state().map(MAP, Codec.TEXT).watch((key, value) -> add(member, key));
-        var _ = cluster.closed().thenRun(() -> add(member, closed(member)));
+        var _ = cluster.closed().thenRun(() -> {
+            if (cluster.gracefulLeave().report().filter(ShutdownReport::lostData).isPresent()) {
+                add(member, OWN_LOSS);
+            }
+            add(member, closed(member));
+        });
     }
 
     void onMemberEvent(int member, MemberEvent.Kind kind, String subject) {

@@ -75,6 +75,11 @@ final class SimulatedMembers implements Testbed {
     }
 
     @Override
+    public int holders(String write) {
+        return Sightings.holders(members, write);
+    }
+
+    @Override
     public void hit(Fault fault) {
         switch (fault) {
             case KILL -> sim.crash(lastVictim);

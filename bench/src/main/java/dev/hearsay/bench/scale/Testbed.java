@@ -93,6 +93,9 @@ interface Testbed extends AutoCloseable {
     /** Has a member send news with that name, and returns when it did. */
     long send(News news, int member, String name) throws Exception;
 
+    /** Returns how many of the running members have the write with that name. */
+    int holders(String write) throws Exception;
+
     /** Hits the victim that started last. */
     void hit(Fault fault) throws Exception;
 
