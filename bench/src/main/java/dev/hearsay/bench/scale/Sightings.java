@@ -63,7 +63,8 @@ final class Sightings {
     /** Returns how many of these members have the write with that name. */
     static int holders(Collection<Cluster> members, String write) {
         return (int) members.stream()
-                .filter(member -> PAYLOAD.equals(member.state().map(MAP, Codec.TEXT).get(write)))
+                .filter(member ->
+                        PAYLOAD.equals(member.state().map(MAP, Codec.TEXT).get(write)))
                 .count();
     }
 
@@ -74,7 +75,10 @@ final class Sightings {
         cluster.onUserEvent(event -> add(member, event.name()));
         cluster.state().map(MAP, Codec.TEXT).watch((key, value) -> add(member, key));
         var _ = cluster.closed().thenRun(() -> {
-            if (cluster.gracefulLeave().report().filter(ShutdownReport::lostData).isPresent()) {
+            if (cluster.gracefulLeave()
+                    .report()
+                    .filter(ShutdownReport::lostData)
+                    .isPresent()) {
                 add(member, OWN_LOSS);
             }
             add(member, closed(member));
