@@ -196,19 +196,27 @@ final class HandoffDriver implements HandoffOutbox {
     /**
      * Completes when others have this node's partitions and {@code onRelease} has returned, or when the time is up.
      *
+     * @param budgetNanos when the shutdown expects to call {@link #timeOut}. A pause of the process can postpone that
      * @param mayStrand whether states without an heir stay until {@link #discardWithoutHeir}
      */
     CompletableFuture<Void> leave(long budgetNanos, boolean mayStrand) {
         if (timedOut) {
             return CompletableFuture.completedFuture(null);
         }
-        long nanos = settings.leaveNanos(budgetNanos);
+        boolean limited = settings.limitsLeave(budgetNanos);
+        long nanos = limited ? settings.leaveTimeout().toNanos() : budgetNanos;
         application.beginLeave();
         // A handler that starts between two takes delays the next releases, so handlers get only half of the time.
         Runnable cancel = host.loop().schedule(this::redirectRequests, Math.min(nanos, budgetNanos) / 2);
         var _ = ended.thenRun(cancel);
-        input(() -> machine.leave(nanos, mayStrand && !settings.withoutData()));
-        return await(mayStrand ? left : ended, nanos + Math.min(nanos / 2, LAST_RELEASES_NANOS));
+        input(() -> {
+            machine.leave(mayStrand && !settings.withoutData());
+            if (limited) {
+                machine.timeOutIn(nanos);
+            }
+        });
+        CompletableFuture<Void> end = mayStrand ? left : ended;
+        return limited ? await(end, nanos + Math.min(nanos / 2, LAST_RELEASES_NANOS)) : end.copy();
     }
 
     private void redirectRequests() {

@@ -34,11 +34,8 @@ record HandoffSettings(
         return explicitLeaveTimeout != null ? explicitLeaveTimeout : DEFAULT_LEAVE_TIMEOUT;
     }
 
-    /** Returns the time for a leave. The default grows with the shutdown's budget, which is unlimited above a day. */
-    long leaveNanos(long budgetNanos) {
-        long nanos = leaveTimeout().toNanos();
-        return explicitLeaveTimeout == null && budgetNanos <= Duration.ofDays(1).toNanos()
-                ? Math.max(nanos, budgetNanos)
-                : nanos;
+    /** Returns whether {@link #leaveTimeout} applies. The default gives way to a shutdown's budget, which is unlimited above a day. */
+    boolean limitsLeave(long budgetNanos) {
+        return explicitLeaveTimeout != null || budgetNanos > Duration.ofDays(1).toNanos();
     }
 }

@@ -557,13 +557,16 @@ final class PartitionHandoff {
         return phase != Phase.RUNNING;
     }
 
-    /** Acquires nothing more, and stops when others have this node's partitions or when the time is up. */
-    void leave(long nanos, boolean mayStrand) {
+    /** Acquires nothing more, and stops when others have this node's partitions or at {@link #timeOut}. */
+    void leave(boolean mayStrand) {
         this.mayStrand = mayStrand;
         if (phase == Phase.RUNNING) {
             phase = Phase.LEAVING;
             restart();
         }
+    }
+
+    void timeOutIn(long nanos) {
         clock.wakeIn(Timer.Kind.LEAVE, nanos);
     }
 
@@ -623,7 +626,7 @@ final class PartitionHandoff {
     /** Takes over the states of an earlier handoff on this node, and stops that. Returns false if they do not fit. */
     boolean succeed(PartitionHandoff earlier) {
         boolean fits = Inventory.keyspace(earlier.map) == Inventory.keyspace(map);
-        earlier.leave(0, false);
+        earlier.leave(false);
         earlier.releaseAll();
         if (fits) {
             slots.inherit(earlier.slots);

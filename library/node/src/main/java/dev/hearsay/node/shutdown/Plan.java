@@ -19,8 +19,8 @@ import dev.hearsay.node.feature.Step;
  *   30 s      5 s     15 s        25 s              29 s                29.9 s
  * </pre>
  *
- * <p>A timeout that the application has set is strict. The default of 25 s gives way twice: a drain period above 2 s adds
- * its excess, and a step that {@linkplain Step#lateIf may end late} postpones the later deadlines by its overrun.
+ * <p>A timeout that the application has set is strict. The default of 25 s gives way: a drain period above 2 s adds
+ * its excess, and a pause or a step that {@linkplain Step#lateIf may end late} postpones the deadlines.
  *
  * @param span from the end of the drain period to the timeout
  * @param isDefault whether the application has set no timeout
@@ -72,7 +72,7 @@ record Plan(Span span, boolean isDefault, Span budget) {
 
     /**
      * @param drained when the drain period ended
-     * @param delay by how much earlier steps have overrun the default deadlines
+     * @param delay by how much pauses and late steps have postponed the default deadlines
      */
     static Plan of(Intent intent, long drained, long delay) {
         Span budget = intent.budget > 0 ? new Span(drained, drained + intent.budget) : Span.UNLIMITED;

@@ -23,6 +23,12 @@ import org.jspecify.annotations.Nullable;
 final class Sequence {
     private static final long POLL_NANOS = 10_000_000;
 
+    /** A longer gap between two polls is a pause of the process. */
+    private static final long PAUSE_NANOS = 1_000_000_000;
+
+    /** How much time pauses get back in all. It lets a member refute its failure, and still fits a supervisor's 30 s. */
+    private static final long MAX_MADE_UP_NANOS = 3_000_000_000L;
+
     private record Waiter(Stage last, Runnable action) {}
 
     private final NodeLoop loop;
@@ -45,11 +51,17 @@ final class Sequence {
     private long elapsed;
     private long readAt;
 
+    /** The elapsed time at the last poll. */
+    private long polledAt;
+
     /** When the drain period ended. */
     private long drained;
 
     /** How much later than usual the default deadlines are. It is negative after {@link #startEarlier}. */
     private long delay;
+
+    /** The part of the delay that stages have got back after pauses. */
+    private long madeUp;
 
     /** {@code onBegin} begins a stage, and returns its steps. */
     Sequence(NodeLoop loop, Intent intent, Function<Stage, List<Step>> onBegin) {
@@ -134,10 +146,15 @@ final class Sequence {
 
     /** Removes the steps that are done, abandons those that have missed the stage's deadline, and returns whether none is left. */
     private boolean poll(List<Step> steps, Stage stage) {
+        long now = elapsed();
+        if (now - polledAt > PAUSE_NANOS && plan().isDefault()) {
+            makeUpForPause(plan().deadline(stage, false), now);
+        }
+        polledAt = now;
         Plan plan = plan();
         long pause = POLL_NANOS;
         for (Step step : List.copyOf(steps)) {
-            long left = plan.deadline(stage, step.mayEndLate().getAsBoolean()) - elapsed();
+            long left = plan.deadline(stage, step.mayEndLate().getAsBoolean()) - now;
             if (step.isDone().getAsBoolean()) {
                 steps.remove(step);
             } else if (left > 0) {
@@ -150,11 +167,24 @@ final class Sequence {
         if (!steps.isEmpty()) {
             cancelPoll = loop.schedule(this::advance, pause);
         } else if (stage == Stage.DRAIN) {
-            drained = elapsed();
+            drained = now;
         } else {
-            delay += plan.overrun(stage, elapsed());
+            delay += plan.overrun(stage, now);
         }
         return steps.isEmpty();
+    }
+
+    /**
+     * Gives a stage back the last seconds before its default deadline, if a pause has taken them. The member has only just
+     * become able to reach a successor again. Earlier pauses count, because the supervisor's clock has run on.
+     */
+    private void makeUpForPause(long deadline, long now) {
+        long had = Math.min(deadline - polledAt, MAX_MADE_UP_NANOS - madeUp);
+        long has = Math.max(0, deadline - now);
+        if (had > has) {
+            delay += now + had - deadline;
+            madeUp += had - has;
+        }
     }
 
     boolean hasBegun(Stage stage) {
@@ -200,6 +230,6 @@ final class Sequence {
 
     /** Returns whether a step has been allowed to run so long that the default timeout is out of reach. */
     boolean isOverdue() {
-        return delay > Plan.GOODBYE_NANOS;
+        return delay - madeUp > Plan.GOODBYE_NANOS;
     }
 }

@@ -1,5 +1,6 @@
 package dev.hearsay.node.shutdown;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -79,6 +80,47 @@ class SilentSuccessorTest {
         assertFalse(stop(2, ofSeconds(25)).lostData());
         pool.run(MINUTE);
         assertEquals("paid", orders(0).get("k"));
+    }
+
+    /** The partitions' deadline is at 20 s, and the shared state's at 24 s. A cut keeps the step open until the pause. */
+    @ParameterizedTest(name = "partitions: {0}, paused from {1} to {2} ms, cut off until {3} ms")
+    @CsvSource({
+        "false,  5000, 26000,  5100",
+        "false,  5000, 26000, 25990",
+        "false, 21000, 60000, 59990",
+        "true,    100, 23950,   200",
+        "true,    100, 60000,   200",
+        "true,   1000, 23950, 23940",
+        "true,  15000, 26000, 25990"
+    })
+    void dataOutlastsAPauseThatTakesTheLastSecondsOfItsStep(boolean partitions, int from, int until, int cutUntil) {
+        if (partitions) {
+            holdPartitions(2);
+            holdPartitions(0);
+        }
+        pool.isolate(2).after(ofMillis(cutUntil), pool::heal);
+        write(2);
+        pool.after(ofMillis(from), () -> pool.pause(2)).after(ofMillis(until), () -> pool.resume(2));
+
+        ShutdownReport report = stop(2, ofMillis(until).plusSeconds(3));
+        pool.run(MINUTE);
+        assertEquals("paid", orders(0).get("k"));
+        assertEquals(Collections.nCopies(partitions ? 8 : 0, "n2"), List.copyOf(acquired.values()));
+        assertFalse(report.lostData());
+    }
+
+    @ParameterizedTest(name = "timeout: {0} s")
+    @CsvSource({"0, 30", "25, 27"})
+    void pausesPostponeOnlyTheDefaultDeadlinesAndOnlyByAFewSeconds(int timeout, int endsWithin) {
+        pool.cluster(2).gracefulLeave().timeout(ofSeconds(timeout));
+        pool.isolate(2);
+        for (int second = 0; second < endsWithin - 2; second += 2) {
+            pool.after(ofSeconds(second).plusMillis(300), () -> pool.pause(2));
+            pool.after(ofSeconds(second + 2), () -> pool.resume(2));
+        }
+        write(2);
+
+        assertTrue(stop(2, ofSeconds(endsWithin)).lostData());
     }
 
     @Test
