@@ -1,9 +1,9 @@
 package dev.hearsay.node.feature;
 
 /**
- * The stages of a shutdown, which begin once each, in this order. Features take part in {@link #DRAIN} and {@link #FINISH_WORK} unless the
- * close is plain, and always in {@link #MOVE_PARTITIONS}, {@link #FINISH_LISTENERS}, {@link #LAST_WRITES},
- * {@link #LATE_MOVE} and {@link #CLOSE}.
+ * The stages of a shutdown, which begin once each, in this order. Features take part in {@link #DRAIN},
+ * {@link #FINISH_WORK}, {@link #MOVE_PARTITIONS}, {@link #FINISH_LISTENERS}, {@link #LAST_WRITES}, {@link #LATE_MOVE} and
+ * {@link #CLOSE}.
  */
 public enum Stage {
     /** The member stops attracting new work, but still accepts it. */

@@ -70,6 +70,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     private boolean withdrawn;
     private CompletableFuture<Void> moved = CompletableFuture.completedFuture(null);
     private long lastCallbacksNanos = Long.MAX_VALUE;
+    private volatile long discardedBeforeShutdown;
 
     /** Starts nothing; any thread. */
     public NodePartitions(FeatureContext context) {
@@ -328,7 +329,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         host.loop().submit(() -> {
             if (!host.loop().stopped()) {
                 withdrawn |= !handoffs.isEmpty();
-                var _ = beginHandoff(Long.MAX_VALUE)
+                var _ = beginHandoff(partitions -> partitions.leave(Long.MAX_VALUE))
                         .thenRun(() -> host.promises().complete(result, null));
             }
         });
@@ -337,8 +338,9 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
 
     @Override
     public Step begin(Stage stage, TimeLeft time) {
-        long before = discarded();
-        if (stage == Stage.CLOSE) {
+        if (stage == Stage.DRAIN) {
+            discardedBeforeShutdown = discarded();
+        } else if (stage == Stage.CLOSE) {
             lastCallbacksNanos = time.nanos();
         }
         Step step = switch (stage) {
@@ -351,21 +353,26 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
             default -> Step.DONE;
         };
         // The application may build its first map even after the move.
-        return stage.isBefore(Stage.MOVE_PARTITIONS)
-                ? step
-                : step.losing(Loss.PARTITION_STATES, () -> lostSince(before));
+        return step.losing(Loss.PARTITION_STATES, this::lostInShutdown);
     }
 
     private Step move(TimeLeft time) {
-        boolean ownTimeout = openHandoffs().anyMatch(HandoffDriver::hasExplicitTimeout);
-        moved = beginHandoff(ownTimeout ? time.lateNanos() : time.nanos());
+        List<CompletableFuture<Void>> withOwnTimeout = new ArrayList<>();
+        moved = beginHandoff(partitions -> {
+            HandoffDriver handoff = partitions.handoff();
+            if (handoff == null || !handoff.hasExplicitTimeout()) {
+                return partitions.leave(time.nanos());
+            }
+            withOwnTimeout.add(partitions.leave(time.lateNanos()));
+            return withOwnTimeout.getLast();
+        });
         return Step.until(moved::isDone)
-                .lateIf(() -> ownTimeout)
+                .lateIf(() -> !withOwnTimeout.stream().allMatch(CompletableFuture::isDone))
                 .orElse(() -> openHandoffs().forEach(HandoffDriver::timeOut));
     }
 
-    private int lostSince(long discardedBefore) {
-        return (int) (discarded() - discardedBefore)
+    private int lostInShutdown() {
+        return (int) (discarded() - discardedBeforeShutdown)
                 + handoffs.values().stream().mapToInt(HandoffDriver::unsettled).sum();
     }
 
@@ -373,8 +380,8 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         return counters.get(HandoffLog.Count.PARTITION_STATES_DISCARDED);
     }
 
-    private CompletableFuture<Void> beginHandoff(long budgetNanos) {
-        CompletableFuture<Void> handedOver = all(partitions -> partitions.leave(budgetNanos));
+    private CompletableFuture<Void> beginHandoff(Function<LivePartitions, CompletableFuture<Void>> leave) {
+        CompletableFuture<Void> handedOver = all(leave);
         // An owner that holds nothing yet must leave the map too, or requests to its keys would wait for its exit.
         withdrawn |= !handedOver.isDone() || open.stream().anyMatch(LivePartitions::isExpectedToHold);
         updateTags();

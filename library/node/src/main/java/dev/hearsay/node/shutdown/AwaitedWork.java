@@ -17,25 +17,25 @@ final class AwaitedWork {
     private static final long STALLED_NANOS = 1_000_000_000;
 
     private final FeatureContext context;
-    private final Sequence sequence;
+    private final Timeline timeline;
     private final RunningWork.Snapshot running;
     private final LongSupplier nanos;
     private final long began;
     private long activeAt;
 
     /** {@code nanos} is the time of the work itself, besides the deadline of the stage. */
-    AwaitedWork(FeatureContext context, Sequence sequence, RunningWork.Snapshot running, LongSupplier nanos) {
+    AwaitedWork(FeatureContext context, Timeline timeline, RunningWork.Snapshot running, LongSupplier nanos) {
         this.context = context;
-        this.sequence = sequence;
+        this.timeline = timeline;
         this.running = running;
         this.nanos = nanos;
-        this.began = sequence.elapsed();
+        this.began = timeline.elapsed();
         this.activeAt = began;
     }
 
     /** Returns whether the work has finished. Abandons work that has stalled or used up its own time. */
     boolean poll() {
-        long now = sequence.elapsed();
+        long now = timeline.elapsed();
         if (running.isFinished() || !running.isStalled(context.callbacks().isShutdown())) {
             activeAt = now;
         }
@@ -52,7 +52,7 @@ final class AwaitedWork {
             log.warn(
                     "member '{}' has run out of time to leave after {} ms, and abandons {}. Shorten that work, or raise the shutdown timeout",
                     context.name(),
-                    sequence.elapsed() / 1_000_000,
+                    timeline.elapsed() / 1_000_000,
                     counts.entrySet().stream()
                             .map(each -> each.getValue() + " "
                                     + each.getKey().name().toLowerCase(Locale.ROOT) + (each.getValue() == 1 ? "" : "s"))

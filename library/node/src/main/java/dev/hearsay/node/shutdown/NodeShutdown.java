@@ -169,7 +169,7 @@ public final class NodeShutdown implements GracefulLeave, LeaveBudget, Feature {
         long nanos = toNanos("spent", spent);
         return call(Stage.FINISH_LISTENERS, () -> {
             if (!sequence.hasBegun(Stage.DRAIN)) {
-                sequence.startEarlier(nanos);
+                sequence.timeline().startEarlier(nanos);
             }
         });
     }

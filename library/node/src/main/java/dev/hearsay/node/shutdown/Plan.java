@@ -19,14 +19,16 @@ import dev.hearsay.node.feature.Step;
  *   30 s      5 s     15 s        25 s              29 s                29.9 s
  * </pre>
  *
- * <p>A timeout that the application has set is strict. The default of 25 s gives way: a drain period above 2 s adds
- * its excess, and a pause or a step that {@linkplain Step#lateIf may end late} postpones the deadlines.
+ * <p>A timeout that the application has set is strict. The default of 25 s gives way twice: a drain period above 2 s adds
+ * its excess, and a step that {@linkplain Step#lateIf may end late} postpones the later deadlines by its overrun.
+ * The {@link Timeline} keeps a pause of the process from taking all of a stage's time.
  *
  * @param span from the end of the drain period to the timeout
  * @param isDefault whether the application has set no timeout
  * @param budget from the end of the drain period to that of the leave budget. The earlier deadline applies
+ * @param floor no deadline of the span is earlier
  */
-record Plan(Span span, boolean isDefault, Span budget) {
+record Plan(Span span, boolean isDefault, Span budget, long floor) {
     /** Stands in the table for the drain period, which ends by itself. */
     static final int NO_DEADLINE = -1;
 
@@ -72,21 +74,25 @@ record Plan(Span span, boolean isDefault, Span budget) {
 
     /**
      * @param drained when the drain period ended
-     * @param delay by how much pauses and late steps have postponed the default deadlines
+     * @param delay by how much earlier steps have overrun the default deadlines
+     * @param floor no default deadline is earlier
      */
-    static Plan of(Intent intent, long drained, long delay) {
+    static Plan of(Intent intent, long drained, long delay, long floor) {
         Span budget = intent.budget > 0 ? new Span(drained, drained + intent.budget) : Span.UNLIMITED;
         if (intent.timeout > 0) {
-            return new Plan(new Span(drained, intent.timeout), false, budget);
+            return new Plan(new Span(drained, intent.timeout), false, budget, 0);
         } else if (intent.budget > 0) {
-            return new Plan(Span.UNLIMITED, false, budget);
+            return new Plan(Span.UNLIMITED, false, budget, 0);
         }
-        long end = DEFAULT.end + Math.max(0, drained - DEFAULT_DRAIN_NANOS);
-        return new Plan(new Span(drained + delay, end + delay), true, budget);
+        // A pause may have prolonged the drain period.
+        long begin = Math.min(drained, drainPeriod(intent, true));
+        long end = DEFAULT.end + Math.max(0, begin - DEFAULT_DRAIN_NANOS);
+        return new Plan(new Span(begin + delay, end + delay), true, budget, floor);
     }
 
     long deadline(Stage stage, boolean mayEndLate) {
-        return Math.min(isDefault && mayEndLate ? Long.MAX_VALUE : span.deadline(stage), budget.deadline(stage));
+        long own = isDefault && mayEndLate ? Long.MAX_VALUE : Math.max(span.deadline(stage), floor);
+        return Math.min(own, budget.deadline(stage));
     }
 
     /** Returns by how much a stage that ends at that time postpones the default deadlines. */
@@ -96,7 +102,7 @@ record Plan(Span span, boolean isDefault, Span budget) {
 
     /** Returns this plan without the default and the budget. */
     Plan onlyTimeout() {
-        return new Plan(isDefault ? Span.UNLIMITED : span, false, Span.UNLIMITED);
+        return new Plan(isDefault ? Span.UNLIMITED : span, false, Span.UNLIMITED, 0);
     }
 
     /** A publish gets a quarter of the partitions' time while they move, and then half of what they have left over. */

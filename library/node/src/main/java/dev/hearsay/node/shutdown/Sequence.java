@@ -23,16 +23,10 @@ import org.jspecify.annotations.Nullable;
 final class Sequence {
     private static final long POLL_NANOS = 10_000_000;
 
-    /** A longer gap between two polls is a pause of the process. */
-    private static final long PAUSE_NANOS = 1_000_000_000;
-
-    /** How much time pauses get back in all. It lets a member refute its failure, and still fits a supervisor's 30 s. */
-    private static final long MAX_MADE_UP_NANOS = 3_000_000_000L;
-
     private record Waiter(Stage last, Runnable action) {}
 
     private final NodeLoop loop;
-    private final Intent intent;
+    private final Timeline timeline;
     private final Function<Stage, List<Step>> onBegin;
     private final List<Waiter> waiters = new ArrayList<>();
     private final Map<Loss, IntSupplier> losses = new ConcurrentHashMap<>();
@@ -48,25 +42,13 @@ final class Sequence {
     /** The unfinished steps of {@link Stages#finishNewWork}. The current stage and its callers wait behind them. */
     private final List<Step> newWork = new ArrayList<>();
 
-    private long elapsed;
-    private long readAt;
-
-    /** The elapsed time at the last poll. */
-    private long polledAt;
-
-    /** When the drain period ended. */
-    private long drained;
-
-    /** How much later than usual the default deadlines are. It is negative after {@link #startEarlier}. */
-    private long delay;
-
-    /** The part of the delay that stages have got back after pauses. */
-    private long madeUp;
+    /** Whether one of the awaited steps has been allowed to overrun its default deadline. */
+    private boolean late;
 
     /** {@code onBegin} begins a stage, and returns its steps. */
     Sequence(NodeLoop loop, Intent intent, Function<Stage, List<Step>> onBegin) {
         this.loop = loop;
-        this.intent = intent;
+        this.timeline = new Timeline(loop, intent, () -> !waiters.isEmpty());
         this.onBegin = onBegin;
     }
 
@@ -74,7 +56,7 @@ final class Sequence {
 
     /** Goes on at least to the end of that stage, and then runs the action. */
     void runThrough(Stage last, Runnable action) {
-        elapsed();
+        timeline.elapsed();
         waiters.add(new Waiter(last, action));
         if (current == null) {
             beginNextStage();
@@ -84,7 +66,7 @@ final class Sequence {
 
     /** Drops the actions of earlier callers. */
     void dropWaiters() {
-        elapsed();
+        timeline.elapsed();
         waiters.clear();
     }
 
@@ -141,17 +123,14 @@ final class Sequence {
         current = current == null ? Stage.DRAIN : Stage.values()[current.ordinal() + 1];
         stageEnded = false;
         open.clear();
+        timeline.onBegin(current);
         addToStage(onBegin.apply(current));
     }
 
     /** Removes the steps that are done, abandons those that have missed the stage's deadline, and returns whether none is left. */
     private boolean poll(List<Step> steps, Stage stage) {
-        long now = elapsed();
-        if (now - polledAt > PAUSE_NANOS && plan().isDefault()) {
-            makeUpForPause(plan().deadline(stage, false), now);
-        }
-        polledAt = now;
-        Plan plan = plan();
+        long now = timeline.elapsed();
+        Plan plan = timeline.plan();
         long pause = POLL_NANOS;
         for (Step step : List.copyOf(steps)) {
             long left = plan.deadline(stage, step.mayEndLate().getAsBoolean()) - now;
@@ -159,6 +138,7 @@ final class Sequence {
                 steps.remove(step);
             } else if (left > 0) {
                 pause = Math.min(pause, left);
+                late |= now >= plan.deadline(stage, false);
             } else {
                 steps.remove(step);
                 step.abandon().run();
@@ -166,25 +146,11 @@ final class Sequence {
         }
         if (!steps.isEmpty()) {
             cancelPoll = loop.schedule(this::advance, pause);
-        } else if (stage == Stage.DRAIN) {
-            drained = now;
-        } else {
-            delay += plan.overrun(stage, now);
+        } else if (late) {
+            late = false;
+            timeline.onEndedLate(stage);
         }
         return steps.isEmpty();
-    }
-
-    /**
-     * Gives a stage back the last seconds before its default deadline, if a pause has taken them. The member has only just
-     * become able to reach a successor again. Earlier pauses count, because the supervisor's clock has run on.
-     */
-    private void makeUpForPause(long deadline, long now) {
-        long had = Math.min(deadline - polledAt, MAX_MADE_UP_NANOS - madeUp);
-        long has = Math.max(0, deadline - now);
-        if (had > has) {
-            delay += now + had - deadline;
-            madeUp += had - has;
-        }
     }
 
     boolean hasBegun(Stage stage) {
@@ -209,27 +175,7 @@ final class Sequence {
         return polls.get();
     }
 
-    // ---- time
-
-    /** Updates the clock, and returns the nanoseconds since the shutdown began. */
-    long elapsed() {
-        long now = loop.nanoTime();
-        elapsed += waiters.isEmpty() ? 0 : now - readAt;
-        readAt = now;
-        return elapsed;
-    }
-
-    Plan plan() {
-        return Plan.of(intent, drained, delay);
-    }
-
-    /** Counts time that the process has spent before the shutdown against the default, up to the share of its work. */
-    void startEarlier(long nanos) {
-        delay = -Math.min(nanos, Plan.DEFAULT.deadline(Stage.FINISH_WORK));
-    }
-
-    /** Returns whether a step has been allowed to run so long that the default timeout is out of reach. */
-    boolean isOverdue() {
-        return delay - madeUp > Plan.GOODBYE_NANOS;
+    Timeline timeline() {
+        return timeline;
     }
 }

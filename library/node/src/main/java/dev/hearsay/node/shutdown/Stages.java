@@ -59,6 +59,7 @@ final class Stages {
     private final Supplier<Stream<HandsOver>> features;
     private final Intent intent;
     private final Sequence sequence;
+    private final Timeline timeline;
     private final Servers servers;
     private final RunningWork work;
     private @Nullable StateHandoffStep handoff;
@@ -74,6 +75,7 @@ final class Stages {
         this.features = features;
         this.intent = intent;
         this.sequence = sequence;
+        this.timeline = sequence.timeline();
         this.servers = servers;
         this.work = context.callbacks().work();
     }
@@ -110,7 +112,7 @@ final class Stages {
         } else if (Plan.drainPeriod(intent, hasCallers) > 0) {
             announce(Trailer.STOPPING);
         }
-        Step period = Step.until(() -> sequence.elapsed() >= Plan.drainPeriod(intent, hasCallers));
+        Step period = Step.until(() -> timeline.elapsed() >= Plan.drainPeriod(intent, hasCallers));
         return and(ofFeatures, List.of(period));
     }
 
@@ -125,10 +127,10 @@ final class Stages {
 
     /** Work that misses this deadline goes on, and has until that of {@link Stage#FINISH_LISTENERS}. */
     private List<Step> finishWork() {
-        workClosedAt = sequence.elapsed();
+        workClosedAt = timeline.elapsed();
         work.close();
         List<Step> ofFeatures = beginFeatures(Stage.FINISH_WORK);
-        AwaitedWork awaited = new AwaitedWork(context, sequence, work.snapshot(), () -> intent.workTimeout);
+        AwaitedWork awaited = new AwaitedWork(context, timeline, work.snapshot(), () -> intent.workTimeout);
         Step finished = Step.until(awaited::poll)
                 .lateIf(this::hasWorkTimeout)
                 .orElse(() -> log.info(
@@ -149,7 +151,7 @@ final class Stages {
     /** Ends at once unless a framework has asked only for earlier stages. */
     private List<Step> awaitFramework() {
         return List.of(Step.until(() -> intent.isRequested(Stage.LAST_WRITES))
-                .lateIf(() -> holdsLock() || sequence.isOverdue())
+                .lateIf(() -> holdsLock() || timeline.isOverdue())
                 .orElse(() -> log.warn(
                         "member '{}' leaves although the application is still shutting down, so later writes fail. To make the member wait, raise the shutdown timeout",
                         context.name())));
@@ -208,7 +210,7 @@ final class Stages {
 
     /** The last callbacks may overrun every limit but the shutdown timeout. */
     private List<Step> close() {
-        return beginFeatures(Stage.CLOSE, sequence.plan().onlyTimeout().timeLeft(Stage.CLOSE, sequence.elapsed()));
+        return beginFeatures(Stage.CLOSE, timeline.plan().onlyTimeout().timeLeft(Stage.CLOSE, timeline.elapsed()));
     }
 
     // ---- the application's work
@@ -217,7 +219,7 @@ final class Stages {
     private List<Step> awaitAllWork() {
         context.promises().trackRequests(work);
         RunningWork.Snapshot running = work.snapshot();
-        AwaitedWork all = new AwaitedWork(context, sequence, running, () -> intent.workTimeout);
+        AwaitedWork all = new AwaitedWork(context, timeline, running, () -> intent.workTimeout);
         return List.of(Step.until(all::poll)
                 .lateIf(() -> hasWorkTimeout() || awaitsLockedJob(running))
                 .orElse(all::abandon));
@@ -228,7 +230,7 @@ final class Stages {
     }
 
     private boolean awaitsLockedJob(RunningWork.Snapshot running) {
-        return running.hasJob() && holdsLock() && sequence.elapsed() - workClosedAt < LOCKED_JOB_NANOS;
+        return running.hasJob() && holdsLock() && timeline.elapsed() - workClosedAt < LOCKED_JOB_NANOS;
     }
 
     private boolean holdsLock() {
@@ -246,7 +248,8 @@ final class Stages {
     }
 
     private HandsOver.TimeLeft timeLeft(Stage stage) {
-        return sequence.plan().timeLeft(stage, sequence.elapsed());
+        long now = timeline.elapsed();
+        return timeline.plan().timeLeft(stage, now);
     }
 
     private static List<Step> and(List<Step> first, List<Step> second) {

@@ -36,8 +36,9 @@ class PlanTest {
             double goodbye) {
         intent.timeout = timeout * SECOND;
         intent.budget = budget * SECOND;
+        intent.drain = drained * SECOND;
 
-        Plan plan = Plan.of(intent, drained * SECOND, delay * SECOND);
+        Plan plan = Plan.of(intent, drained * SECOND, delay * SECOND, 0);
 
         assertDeadline(work, plan, Stage.FINISH_WORK);
         assertDeadline(move, plan, Stage.MOVE_PARTITIONS);
@@ -47,17 +48,17 @@ class PlanTest {
 
     @Test
     void onlyTheDefaultMayBeOverrun() {
-        assertEquals(Long.MAX_VALUE, Plan.of(intent, 0, 0).deadline(Stage.HAND_OFF, true));
+        assertEquals(Long.MAX_VALUE, Plan.of(intent, 0, 0, 0).deadline(Stage.HAND_OFF, true));
 
         intent.timeout = 25 * SECOND;
 
-        assertEquals(24 * SECOND, Plan.of(intent, 0, 0).deadline(Stage.HAND_OFF, true));
+        assertEquals(24 * SECOND, Plan.of(intent, 0, 0, 0).deadline(Stage.HAND_OFF, true));
     }
 
     @Test
     void publishesLeaveMostOfTheTimeToThePartitions() {
         intent.timeout = 13 * SECOND;
-        Plan plan = Plan.of(intent, 0, 0);
+        Plan plan = Plan.of(intent, 0, 0, 0);
 
         assertEquals(
                 2 * SECOND, plan.timeLeft(Stage.MOVE_PARTITIONS, 2 * SECOND).publishNanos());
