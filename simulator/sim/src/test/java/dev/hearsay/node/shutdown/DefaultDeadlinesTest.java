@@ -69,9 +69,9 @@ class DefaultDeadlinesTest {
         assertLeavesWithItsLastWrite();
     }
 
-    /** The move needs 2 s, or more than a pause gets back before the kill is due. */
+    /** The move needs less than a pause gets back before the kill is due, or more. */
     @ParameterizedTest(name = "{0} ms for each release, paused until {1} s")
-    @CsvSource({"500, 23", "2500, 90"})
+    @CsvSource({"700, 26", "2500, 90"})
     void partitionsOutlastAPauseBesideAMapWithItsOwnTimeout(int releaseMillis, int until) {
         var _ = partitions("slow", ofMillis(releaseMillis), builder -> builder.concurrency(1));
         var _ = partitions("quick", Duration.ZERO, builder -> builder.leaveTimeout(ofSeconds(2)));
