@@ -74,7 +74,7 @@ record Plan(Span span, boolean isDefault, Span budget, long floor) {
 
     /**
      * @param drained when the drain period ended
-     * @param delay by how much earlier steps have overrun the default deadlines
+     * @param delay by how much pauses and late steps have postponed the default deadlines
      * @param floor no default deadline is earlier
      */
     static Plan of(Intent intent, long drained, long delay, long floor) {

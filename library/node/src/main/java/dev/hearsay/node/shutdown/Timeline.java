@@ -2,23 +2,31 @@ package dev.hearsay.node.shutdown;
 
 import dev.hearsay.node.feature.Stage;
 import dev.hearsay.node.runtime.NodeLoop;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
  * The clock of a shutdown, and its current {@link Plan}. On the loop.
  *
- * <p>A pause of the process uses up the shutdown's time, as it uses up the supervisor's. But a member that has just resumed
- * has had no chance to reach a successor. So under the default deadlines, each stage keeps a few seconds.
+ * <p>A pause of the process uses up the supervisor's time, so it can postpone the default deadlines only by a few seconds. But
+ * a member that resumes beyond them has had no chance to reach a successor. So its remaining stages keep a little time each.
  */
 final class Timeline {
     /** A longer gap between two readings of the clock is a pause of the process. */
     private static final long PAUSE_NANOS = 1_000_000_000;
 
-    /** Lets a member refute its failure and reach a successor. Pauses get this much back in all. */
+    /** How far pauses postpone the default deadlines in all. The shutdown still ends before {@link #KILL_NANOS}. */
+    private static final long MAX_POSTPONED_NANOS = 3_000_000_000L;
+
+    /** Lets a member refute its failure and reach a successor. */
     private static final long GRACE_NANOS = 3_000_000_000L;
 
     /** When the default deadlines expect SIGKILL. A process that resumes later has no such supervisor, so its pause does not count. */
     private static final long KILL_NANOS = 30_000_000_000L;
+
+    /** The stages that wait for other members. Grace for the application's own waits would come out of their time. */
+    private static final Set<Stage> AWAITING_OTHERS =
+            Set.of(Stage.MOVE_PARTITIONS, Stage.HAND_OFF, Stage.LATE_MOVE, Stage.GOODBYE);
 
     private final NodeLoop loop;
     private final Intent intent;
@@ -32,10 +40,11 @@ final class Timeline {
     /** How much later than usual the default deadlines are. It is negative after {@link #startEarlier}. */
     private long delay;
 
+    /** How far pauses have postponed them besides. */
+    private long postponed;
+
     /** No default deadline is earlier. */
     private long floor;
-
-    private long graceLeft = GRACE_NANOS;
 
     /** The stage that began last. */
     private Stage stage = Stage.DRAIN;
@@ -55,15 +64,23 @@ final class Timeline {
         if (passed <= PAUSE_NANOS || !plan().isDefault()) {
             elapsed += passed;
         } else if (elapsed + passed <= KILL_NANOS) {
-            long had = plan().deadline(stage, false) - elapsed;
-            elapsed += passed;
-            graceLeft -= leaveAtLeast(Math.min(had, graceLeft));
+            countPause(passed);
         }
         return elapsed;
     }
 
+    private void countPause(long nanos) {
+        long had = plan().deadline(stage, false) - elapsed;
+        elapsed += nanos;
+        postponed = Math.min(postponed + nanos, MAX_POSTPONED_NANOS);
+        // A series of short pauses must not hold the member in one stage.
+        if (nanos > MAX_POSTPONED_NANOS && AWAITING_OTHERS.contains(stage)) {
+            grantGrace(had);
+        }
+    }
+
     Plan plan() {
-        return Plan.of(intent, drained, delay, floor);
+        return Plan.of(intent, drained, delay + postponed, floor);
     }
 
     /** A stage that begins late still gets the first seconds of its share. */
@@ -75,18 +92,16 @@ final class Timeline {
             drained = now;
         } else if (plan().isDefault()) {
             Plan.Span span = plan().span();
-            var _ = leaveAtLeast(Math.min(span.deadline(next) - span.deadline(previous), GRACE_NANOS));
+            grantGrace(span.deadline(next) - span.deadline(previous));
         }
     }
 
-    /** Leaves the current stage that much time from now on, and returns how much it has gained. */
-    private long leaveAtLeast(long nanos) {
-        long gain = nanos - Math.max(0, plan().deadline(stage, false) - elapsed);
-        if (gain <= 0) {
-            return 0;
+    /** Lets the current stage run that long from now on, up to {@link #GRACE_NANOS}. */
+    private void grantGrace(long nanos) {
+        long until = elapsed + Math.min(nanos, GRACE_NANOS);
+        if (until > plan().deadline(stage, false)) {
+            floor = until;
         }
-        floor = elapsed + nanos;
-        return gain;
     }
 
     /** Postpones the default deadlines, because a step has been allowed to overrun that stage's. */

@@ -80,6 +80,26 @@ class DefaultDeadlinesTest {
         assertFalse(pool.await(leaver.shutdown(), ofSeconds(until + 15)).lostData());
     }
 
+    /** Work hangs, so the move has only its own share of 10 s, and needs most of that. */
+    @ParameterizedTest(name = "paused from {0} to {1} s")
+    @CsvSource({"3, 5", "8, 11", "9, 13", "3, 14"})
+    void pauseDuringTheWorkLeavesThePartitionsTheirTime(int from, int until) {
+        Partitions map = partitions("slow", ofMillis(1700), builder -> builder.concurrency(1));
+        assertEquals(5, map.mine().size());
+        assertTrue(leaver.gracefulLeave().admit(new CompletableFuture<>()));
+        pause(ofSeconds(from), ofSeconds(until));
+
+        assertEquals(0, pool.await(leaver.shutdown(), KILL).lostPartitionStates());
+    }
+
+    @Test
+    void memberThatResumesJustBeforeTheKillStopsWaitingForItsApplication() {
+        assertTrue(leaver.gracefulLeave().admit(new CompletableFuture<>()));
+        pause(ofSeconds(12), ofSeconds(28));
+
+        assertLeavesWithItsLastWrite();
+    }
+
     /** The move comes after 5 s, and the map's own timeout ends before or during that step. */
     @ParameterizedTest
     @ValueSource(ints = {2, 8})
