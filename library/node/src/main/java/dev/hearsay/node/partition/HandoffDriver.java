@@ -52,12 +52,12 @@ final class HandoffDriver implements HandoffOutbox {
     private boolean timedOut;
     private volatile int unsettled;
 
-    HandoffDriver(Host host, HandoffSettings settings, PartitionMap map, Counters<HandoffLog.Count> counters) {
+    HandoffDriver(Host host, HandoffSettings settings, PartitionMap map, NodePartitions node) {
         this.host = host;
         this.settings = settings;
         this.routes = new Routes(host);
         this.relays = new HandoffRelays(host, routes);
-        this.log = new HandoffLog(host, settings, counters);
+        this.log = new HandoffLog(host, settings, node);
         this.application = new Application(host, settings, log, this::onLoadEnded);
         this.machine = new PartitionHandoff(host.name(), settings, host.messages(), map, now(), this);
         this.presence = host.context().feature(NodePresence.class);

@@ -3,7 +3,6 @@ package dev.hearsay.node.partition;
 import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.node.partition.HandoffOutbox.Discard;
 import dev.hearsay.node.runtime.ConditionKind;
-import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.LogLimit;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -43,7 +42,7 @@ final class HandoffLog {
 
     private final Host host;
     private final HandoffSettings settings;
-    private final Counters<Count> counters;
+    private final NodePartitions node;
     private final LogLimit obstacles = new LogLimit();
     private final Map<Discard, List<Integer>> discards = new EnumMap<>(Discard.class);
     private final Set<Integer> failing = new TreeSet<>();
@@ -51,10 +50,10 @@ final class HandoffLog {
     private String lastObstacle = "";
     private long stalledAt;
 
-    HandoffLog(Host host, HandoffSettings settings, Counters<Count> counters) {
+    HandoffLog(Host host, HandoffSettings settings, NodePartitions node) {
         this.host = host;
         this.settings = settings;
-        this.counters = counters;
+        this.node = node;
     }
 
     /** Any thread. */
@@ -64,11 +63,14 @@ final class HandoffLog {
 
     /** Any thread. */
     void merged() {
-        counters.add(Count.PARTITION_STATES_MERGED, 1);
+        node.counters.add(Count.PARTITION_STATES_MERGED, 1);
     }
 
     void discarded(int partition, Discard why) {
-        counters.add(Count.PARTITION_STATES_DISCARDED, 1);
+        node.counters.add(Count.PARTITION_STATES_DISCARDED, 1);
+        if (why != Discard.CONFLICT) {
+            node.onStateLost();
+        }
         String remedy = switch (why) {
             case RELEASE_FAILED ->
                 "see the exception in the log. Let onRelease catch what it can, and return the data for the next holder";

@@ -36,8 +36,11 @@ interface HandoffOutbox {
 
     /** Why a state is discarded. */
     enum Discard {
+        /** The owner keeps the older copy, and drops one that it has fetched. */
         CONFLICT(
                 "another member had an older state, as after a split. Use onConflict instead of onConflictKeepOlder to merge them"),
+        /** This member drops its own copy for an older one. */
+        OUTRANKED(CONFLICT.reason),
         MERGE_FAILED("onConflict has failed"),
         RELEASE_FAILED("onRelease has failed"),
         TOO_LARGE("the next owner runs an earlier release, which takes at most " + Pieces.MAX_WHOLE_BYTES + " bytes"),

@@ -106,7 +106,7 @@ final class LivePartitions implements Partitions {
                 settings,
                 amongServing ? all -> ServingMembers.of(select(all), all, settings) : this::select);
         this.nextRefresh = host.loop().nanoTime();
-        this.handoff = handoff == null ? null : new HandoffDriver(host, handoff, map, node.counters);
+        this.handoff = handoff == null ? null : new HandoffDriver(host, handoff, map, node);
         this.requests = new KeyRequests(host, name, this::current);
         this.participation = new Participation(host, name);
         this.closedFuture = host.loop().promise();

@@ -30,6 +30,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -70,7 +71,9 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     private boolean withdrawn;
     private CompletableFuture<Void> moved = CompletableFuture.completedFuture(null);
     private long lastCallbacksNanos = Long.MAX_VALUE;
-    private volatile long discardedBeforeShutdown;
+
+    /** The states that this member has failed to keep or hand on. A shutdown counts them anew. */
+    private final AtomicInteger lost = new AtomicInteger();
 
     /** Starts nothing; any thread. */
     public NodePartitions(FeatureContext context) {
@@ -339,7 +342,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     @Override
     public Step begin(Stage stage, TimeLeft time) {
         if (stage == Stage.DRAIN) {
-            discardedBeforeShutdown = discarded();
+            lost.set(0);
         } else if (stage == Stage.CLOSE) {
             lastCallbacksNanos = time.nanos();
         }
@@ -372,12 +375,12 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     }
 
     private int lostInShutdown() {
-        return (int) (discarded() - discardedBeforeShutdown)
+        return lost.get()
                 + handoffs.values().stream().mapToInt(HandoffDriver::unsettled).sum();
     }
 
-    private long discarded() {
-        return counters.get(HandoffLog.Count.PARTITION_STATES_DISCARDED);
+    void onStateLost() {
+        lost.incrementAndGet();
     }
 
     private CompletableFuture<Void> beginHandoff(Function<LivePartitions, CompletableFuture<Void>> leave) {

@@ -63,7 +63,7 @@ final class Offers {
                     // A survey that has asked the owner before it parked the copy must not conclude that there is none.
                     moves.onGiven(slot.partition, clock.nanos());
                 }
-                releaseOrDrop(slot, slot.item().given() ? null : Discard.CONFLICT);
+                releaseOrDrop(slot, slot.item().given() ? null : Discard.OUTRANKED);
             }
         }
         List<Slot> remaining = offer.items().stream()

@@ -308,7 +308,7 @@ final class Slot {
                         .map(copy -> transfer(copy).map(each -> each.bytes).orElse(released))
                         .toList());
         if (!ownCounts && taker == null) {
-            out.discarded(partition, released, Discard.CONFLICT);
+            out.discarded(partition, released, Discard.OUTRANKED);
         }
         history = rivals.isEmpty()
                 ? new History(new Lineage(now.poolMillis() - salt, 0), now.nanos(), List.of())

@@ -2,6 +2,7 @@ package dev.hearsay.node.shutdown;
 
 import dev.hearsay.node.feature.Stage;
 import dev.hearsay.node.runtime.NodeLoop;
+import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
@@ -26,7 +27,7 @@ final class Timeline {
 
     /** The stages that wait for other members. Grace for the application's own waits would come out of their time. */
     private static final Set<Stage> AWAITING_OTHERS =
-            Set.of(Stage.MOVE_PARTITIONS, Stage.HAND_OFF, Stage.LATE_MOVE, Stage.GOODBYE);
+            EnumSet.of(Stage.MOVE_PARTITIONS, Stage.HAND_OFF, Stage.LATE_MOVE, Stage.GOODBYE);
 
     private final NodeLoop loop;
     private final Intent intent;
