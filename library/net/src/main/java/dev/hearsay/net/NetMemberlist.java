@@ -116,19 +116,22 @@ public final class NetMemberlist extends NetCluster implements MemberlistCluster
 
     @Override
     protected void onUpper(Event event) {
-        if (event instanceof Event.UserMessage || event instanceof Event.RemoteState) {
-            heard.offer(event);
-        } else if (event instanceof Event.UserMessageSent sent) {
-            CompletableFuture<Void> result = sending.remove(sent.number());
-            if (result != null) {
-                complete(result, null);
+        switch (event) {
+            case Event.UserMessage _, Event.RemoteState _ -> heard.offer(event);
+            case Event.UserMessageSent sent -> {
+                CompletableFuture<Void> result = sending.remove(sent.number());
+                if (result != null) {
+                    complete(result, null);
+                }
             }
-        } else if (event instanceof Event.UserMessageFailed failed) {
-            CompletableFuture<Void> result = sending.remove(failed.number());
-            if (result != null) {
-                String detail = failed.detail().isEmpty() ? "" : ": " + failed.detail();
-                fail(result, new SendException(failed.failure().text() + detail));
+            case Event.UserMessageFailed failed -> {
+                CompletableFuture<Void> result = sending.remove(failed.number());
+                if (result != null) {
+                    String detail = failed.detail().isEmpty() ? "" : ": " + failed.detail();
+                    fail(result, new SendException(failed.failure().text() + detail));
+                }
             }
+            default -> {}
         }
     }
 

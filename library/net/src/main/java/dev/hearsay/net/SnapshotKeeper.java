@@ -246,12 +246,11 @@ final class SnapshotKeeper implements Remembered {
         if (file == null) {
             return;
         }
-        if (event instanceof Event.MemberEvent about && !about.member().name().equals(self)) {
-            record(file, about);
-        } else if (event instanceof Event.UserEvent user) {
-            eventTime = Math.max(eventTime, user.time());
-        } else if (event instanceof Event.QueryAsked asked) {
-            queryTime = Math.max(queryTime, asked.time());
+        switch (event) {
+            case Event.MemberEvent about when !about.member().name().equals(self) -> record(file, about);
+            case Event.UserEvent user -> eventTime = Math.max(eventTime, user.time());
+            case Event.QueryAsked asked -> queryTime = Math.max(queryTime, asked.time());
+            default -> {}
         }
     }
 
@@ -260,13 +259,15 @@ final class SnapshotKeeper implements Remembered {
         expired.remove(name);
         expired.keySet().forEach(this::forget);
         hasMetOthers = true;
-        if (event instanceof Event.MemberJoined || event instanceof Event.MemberUpdated) {
-            file.alive(name, event.member().address());
-        } else if (event instanceof Event.MemberFailed) {
-            file.failed(name, event.member().address());
-        } else if (event instanceof Event.MemberLeft || event instanceof Event.MemberReaped) {
-            file.notAlive(name);
-            members.remove(name);
+        switch (event) {
+            case Event.MemberJoined _, Event.MemberUpdated _ ->
+                file.alive(name, event.member().address());
+            case Event.MemberFailed _ -> file.failed(name, event.member().address());
+            case Event.MemberLeft _, Event.MemberReaped _ -> {
+                file.notAlive(name);
+                members.remove(name);
+            }
+            default -> {}
         }
     }
 

@@ -60,14 +60,13 @@ record ListenerEvent(Event event, @Nullable IncomingQuery query) {
     }
 
     void tell(Listener listener) {
-        if (event instanceof Event.MemberEvent about) {
-            listener.onEvent(ApiConversion.toApi(about));
-        } else if (event instanceof Event.UserEvent user) {
-            listener.onUserEvent(new UserEvent(user.name(), user.payload(), user.time(), user.coalesce()));
-        } else if (event instanceof Event.ReachChanged changed) {
-            listener.onReach(changed.reach());
-        } else if (query != null) {
-            listener.onQuery(query);
+        switch (event) {
+            case Event.MemberEvent about -> listener.onEvent(ApiConversion.toApi(about));
+            case Event.UserEvent user ->
+                listener.onUserEvent(new UserEvent(user.name(), user.payload(), user.time(), user.coalesce()));
+            case Event.ReachChanged changed -> listener.onReach(changed.reach());
+            case Event.QueryAsked _ when query != null -> listener.onQuery(query);
+            default -> {}
         }
     }
 

@@ -89,36 +89,28 @@ public final class MemberlistSizes implements Sizes {
     }
 
     @Override
-    @SuppressWarnings("IfChainToSwitch") // A switch would generate a class, and load those of all cases, at each start.
     public int of(Message message) {
-        if (message instanceof Message.Ping ping) {
-            return ping(ping);
-        } else if (message instanceof Message.Ack ack) {
-            return ACK
-                    + sequence(ack.sequence())
-                    + (ack.compact() ? raw(CompactAckCodec.size(ack)) : coordinate(ack.coordinate()));
-        } else if (message instanceof Message.UserEvent event) {
-            return 1 + SerfSizes.of(event);
-        } else if (message instanceof Message.Compound compound) {
-            int total = perCompound();
-            for (Message part : compound.parts()) {
-                total += perPart() + of(part);
+        return switch (message) {
+            case Message.Ping ping -> ping(ping);
+            case Message.Ack ack ->
+                ACK
+                        + sequence(ack.sequence())
+                        + (ack.compact() ? raw(CompactAckCodec.size(ack)) : coordinate(ack.coordinate()));
+            case Message.Compound compound -> {
+                int total = perCompound();
+                for (Message part : compound.parts()) {
+                    total += perPart() + of(part);
+                }
+                yield total;
             }
-            return total;
-        } else if (message instanceof Message.Alive alive) {
-            return ALIVE + member(alive.node(), alive.incarnation(), alive.address(), alive.meta());
-        } else if (message instanceof Message.Suspect suspect) {
-            return accusation(suspect, suspect.accuser());
-        } else if (message instanceof Message.Dead dead) {
-            return accusation(dead, dead.accuser());
-        } else if (message instanceof Message.IndirectPing request) {
-            return indirectPing(request);
-        } else if (message instanceof Message.Nack nack) {
-            return NACK + sequence(nack.sequence());
-        } else if (message instanceof Message.Upper upper) {
-            return 1 + SerfSizes.of(upper);
-        }
-        throw new IllegalArgumentException(message.getClass() + " has no encoding");
+            case Message.Alive alive ->
+                ALIVE + member(alive.node(), alive.incarnation(), alive.address(), alive.meta());
+            case Message.Suspect suspect -> accusation(suspect, suspect.accuser());
+            case Message.Dead dead -> accusation(dead, dead.accuser());
+            case Message.IndirectPing request -> indirectPing(request);
+            case Message.Nack nack -> NACK + sequence(nack.sequence());
+            case Message.Upper upper -> 1 + SerfSizes.of(upper);
+        };
     }
 
     @Override
@@ -151,28 +143,18 @@ public final class MemberlistSizes implements Sizes {
     }
 
     @Override
-    @SuppressWarnings("IfChainToSwitch") // As above.
     public long of(StreamMessage message) {
-        if (message instanceof StreamMessage.PushPull state) {
-            return pushPull(state);
-        } else if (message instanceof StreamMessage.StreamPing ping) {
-            return ping(ping.ping());
-        } else if (message instanceof StreamMessage.StreamAck ack) {
-            return (long) ACK + sequence(ack.sequence()) + NIL;
-        } else if (message instanceof StreamMessage.StreamUser user) {
-            return userMessage(of(user.message()) - 1);
-        } else if (message instanceof StreamMessage.Guard guard) {
-            return userMessage(guardFrame(guard));
-        } else if (message instanceof StreamMessage.Digest digest) {
-            return userMessage(digestFrame(digest));
-        } else if (message instanceof StreamMessage.Delta delta) {
-            return userMessage(deltaFrame(delta)) + pushPull(delta.content());
-        } else if (message instanceof StreamMessage.StateExchange state) {
-            return userMessage(of(new Message.State(state.frame())) - 1);
-        } else if (message instanceof StreamMessage.Refusal refusal) {
-            return (long) REFUSAL + text(refusal.reason());
-        }
-        throw new IllegalArgumentException(message.getClass() + " has no encoding");
+        return switch (message) {
+            case StreamMessage.PushPull state -> pushPull(state);
+            case StreamMessage.StreamPing ping -> ping(ping.ping());
+            case StreamMessage.StreamAck ack -> (long) ACK + sequence(ack.sequence()) + NIL;
+            case StreamMessage.StreamUser user -> userMessage(of(user.message()) - 1);
+            case StreamMessage.Guard guard -> userMessage(guardFrame(guard));
+            case StreamMessage.Digest digest -> userMessage(digestFrame(digest));
+            case StreamMessage.Delta delta -> userMessage(deltaFrame(delta)) + pushPull(delta.content());
+            case StreamMessage.StateExchange state -> userMessage(of(new Message.State(state.frame())) - 1);
+            case StreamMessage.Refusal refusal -> (long) REFUSAL + text(refusal.reason());
+        };
     }
 
     /**
@@ -213,10 +195,11 @@ public final class MemberlistSizes implements Sizes {
     }
 
     static long upper(StreamMessage.@Nullable UpperState upper, int eventPlaces) {
-        if (upper instanceof StreamMessage.SerfState intents) {
-            return SerfPushPullCodec.size(intents, eventPlaces);
-        }
-        return upper instanceof StreamMessage.UserState user ? user.content().length() : 0;
+        return switch (upper) {
+            case StreamMessage.SerfState intents -> SerfPushPullCodec.size(intents, eventPlaces);
+            case StreamMessage.UserState user -> user.content().length();
+            case null -> 0;
+        };
     }
 
     private static int ping(Message.Ping ping) {

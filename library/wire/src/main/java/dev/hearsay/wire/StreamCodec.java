@@ -202,10 +202,10 @@ public final class StreamCodec {
         for (Claim claim : claims) {
             claim(claim, out);
         }
-        if (upper instanceof StreamMessage.SerfState intents) {
-            SerfPushPullCodec.write(intents, eventPlaces, out);
-        } else if (upper instanceof StreamMessage.UserState user) {
-            out.octets(user.content());
+        switch (upper) {
+            case StreamMessage.SerfState intents -> SerfPushPullCodec.write(intents, eventPlaces, out);
+            case StreamMessage.UserState user -> out.octets(user.content());
+            case null -> {}
         }
     }
 

@@ -38,13 +38,16 @@ public final class NetCheckRunner implements CheckRunner {
 
     @Override
     public void admit(CheckTarget target) {
-        if (target instanceof CheckTarget.Script && !scriptsAllowed) {
-            throw new IllegalArgumentException(
-                    "script checks are disabled: allow them with Hearsay.Builder.scriptChecks(true)");
-        } else if (target instanceof CheckTarget.Http http) {
-            var _ = HttpAttempt.endpointOf(http);
-        } else if (target instanceof CheckTarget.Grpc) {
-            requireHttp2();
+        switch (target) {
+            case CheckTarget.Script _
+            when !scriptsAllowed ->
+                throw new IllegalArgumentException(
+                        "script checks are disabled: allow them with Hearsay.Builder.scriptChecks(true)");
+            case CheckTarget.Http http -> {
+                var _ = HttpAttempt.endpointOf(http);
+            }
+            case CheckTarget.Grpc _ -> requireHttp2();
+            case CheckTarget.Script _, CheckTarget.Tcp _, CheckTarget.Ttl _ -> {}
         }
     }
 

@@ -84,13 +84,13 @@ final class NetworkChecks {
     }
 
     private static Attempt attempt(CheckTarget target, int redirects, CompletableFuture<Result> verdict) {
-        if (target instanceof CheckTarget.Http http) {
-            return new HttpAttempt(http, redirects, verdict);
-        }
-        if (target instanceof CheckTarget.Grpc grpc) {
-            return new GrpcAttempt(grpc, verdict);
-        }
-        return new TcpAttempt((CheckTarget.Tcp) target, verdict);
+        return switch (target) {
+            case CheckTarget.Http http -> new HttpAttempt(http, redirects, verdict);
+            case CheckTarget.Grpc grpc -> new GrpcAttempt(grpc, verdict);
+            case CheckTarget.Tcp tcp -> new TcpAttempt(tcp, verdict);
+            case CheckTarget.Script _, CheckTarget.Ttl _ ->
+                throw new IllegalArgumentException(target + " needs no network");
+        };
     }
 
     void close() {

@@ -157,26 +157,30 @@ public final class NodeConditions implements Conditions, IntegrationConditions, 
     public void onEvents(List<Event> events) {
         PublishedView view = context.loop().snapshot();
         for (Event event : events) {
-            if (event instanceof Event.ReachChanged changed) {
-                reach = changed.reach();
-                ReachAdvice.tell(context.name(), changed, view.live(), list);
-            } else if (event instanceof Event.MemberDamped damped
-                    && !context.setup().bare()) {
-                damping = damping == null ? new DampingNotices(context) : damping;
-                damping.onDamped(damped.member().name());
-            } else if (event instanceof Event.MergeRefused refused) {
-                list.observe(
-                        ConditionKind.FOREIGN_CLUSTER,
-                        "does not merge with the cluster of '" + refused.node() + "' at " + refused.address() + ": "
-                                + refused.reason(),
-                        "check the seeds and the datacenter of both sides. If that address was a failed member's, "
-                                + SilentMembers.ifStopped("force-leave it"));
-            } else if (event instanceof Event.NameConflict conflict
-                    && conflict.member().name().equals(context.name())) {
-                list.observe(
-                        ConditionKind.NAME_CONFLICT,
-                        "the process at " + conflict.claimant() + " claims this member's name",
-                        "give each member its own name");
+            switch (event) {
+                case Event.ReachChanged changed -> {
+                    reach = changed.reach();
+                    ReachAdvice.tell(context.name(), changed, view.live(), list);
+                }
+                case Event.MemberDamped damped
+                when !context.setup().bare() -> {
+                    damping = damping == null ? new DampingNotices(context) : damping;
+                    damping.onDamped(damped.member().name());
+                }
+                case Event.MergeRefused refused ->
+                    list.observe(
+                            ConditionKind.FOREIGN_CLUSTER,
+                            "does not merge with the cluster of '" + refused.node() + "' at " + refused.address() + ": "
+                                    + refused.reason(),
+                            "check the seeds and the datacenter of both sides. If that address was a failed member's, "
+                                    + SilentMembers.ifStopped("force-leave it"));
+                case Event.NameConflict conflict
+                when conflict.member().name().equals(context.name()) ->
+                    list.observe(
+                            ConditionKind.NAME_CONFLICT,
+                            "the process at " + conflict.claimant() + " claims this member's name",
+                            "give each member its own name");
+                default -> {}
             }
         }
         checkMembers();

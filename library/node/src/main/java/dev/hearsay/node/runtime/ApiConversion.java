@@ -16,17 +16,22 @@ public final class ApiConversion {
 
     /** Returns the event as a listener sees it. */
     public static MemberEvent toApi(Event.MemberEvent event) {
-        String by = "";
-        if (event instanceof Event.MemberSuspected suspected) {
-            by = suspected.accuser();
-        } else if (event instanceof Event.MemberFailed failed) {
-            by = failed.accuser();
-        } else if (event instanceof Event.NameConflict conflict) {
-            by = conflict.claimant().toString();
-        } else if (event instanceof Event.NameLost lost) {
-            by = lost.holder().toString();
-        }
-        return new MemberEvent(kind(event), toApi(event.member()), by);
+        ClusterMember member = toApi(event.member());
+        return switch (event) {
+            case Event.MemberJoined _ -> new MemberEvent(Kind.JOINED, member, "");
+            case Event.MemberUpdated _ -> new MemberEvent(Kind.UPDATED, member, "");
+            case Event.MemberSuspected suspected -> new MemberEvent(Kind.SUSPECTED, member, suspected.accuser());
+            case Event.MemberRefuted _ -> new MemberEvent(Kind.REFUTED, member, "");
+            case Event.MemberFailed failed -> new MemberEvent(Kind.FAILED, member, failed.accuser());
+            case Event.MemberDamped _ -> new MemberEvent(Kind.DAMPED, member, "");
+            case Event.MemberLeaving _ -> new MemberEvent(Kind.LEAVING, member, "");
+            case Event.MemberLeft _ -> new MemberEvent(Kind.LEFT, member, "");
+            case Event.MemberReaped _ -> new MemberEvent(Kind.REAPED, member, "");
+            case Event.NameConflict conflict ->
+                new MemberEvent(Kind.NAME_CONFLICT, member, conflict.claimant().toString());
+            case Event.NameLost lost ->
+                new MemberEvent(Kind.NAME_LOST, member, lost.holder().toString());
+        };
     }
 
     /** Returns the member as the application sees it. */
@@ -84,23 +89,6 @@ public final class ApiConversion {
             case LEAVING -> 2;
             case LEFT -> 3;
             case FAILED -> 4;
-        };
-    }
-
-    private static Kind kind(Event.MemberEvent event) {
-        return switch (event) {
-            case Event.MemberJoined _ -> Kind.JOINED;
-            case Event.MemberUpdated _ -> Kind.UPDATED;
-            case Event.MemberSuspected _ -> Kind.SUSPECTED;
-            case Event.MemberRefuted _ -> Kind.REFUTED;
-            case Event.MemberFailed _ -> Kind.FAILED;
-            case Event.MemberDamped _ -> Kind.DAMPED;
-            case Event.MemberLeaving _ -> Kind.LEAVING;
-            case Event.MemberLeft _ -> Kind.LEFT;
-            case Event.MemberReaped _ -> Kind.REAPED;
-            case Event.NameConflict _ -> Kind.NAME_CONFLICT;
-            case Event.NameLost _ -> Kind.NAME_LOST;
-            default -> throw new IllegalArgumentException("unknown event " + event);
         };
     }
 }

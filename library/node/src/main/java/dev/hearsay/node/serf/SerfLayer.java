@@ -123,31 +123,36 @@ public final class SerfLayer {
 
     /** Handles an event of Serf's layer. Returns the query in it if that is for the application, otherwise null. */
     public @Nullable IncomingQuery on(Event event) {
-        if (event instanceof Event.QueryAcked ack) {
-            PendingQuery query = pending.get(ack.number());
-            if (query != null) {
-                query.acked(ack);
+        switch (event) {
+            case Event.QueryAcked ack -> {
+                PendingQuery query = pending.get(ack.number());
+                if (query != null) {
+                    query.acked(ack);
+                }
             }
-        } else if (event instanceof Event.QueryAnswered answer) {
-            PendingQuery query = pending.get(answer.number());
-            if (query != null) {
-                query.answered(answer);
+            case Event.QueryAnswered answer -> {
+                PendingQuery query = pending.get(answer.number());
+                if (query != null) {
+                    query.answered(answer);
+                }
             }
-        } else if (event instanceof Event.QueryEnded end) {
-            PendingQuery query = pending.remove(end.number());
-            if (query != null) {
-                query.ended(end);
+            case Event.QueryEnded end -> {
+                PendingQuery query = pending.remove(end.number());
+                if (query != null) {
+                    query.ended(end);
+                }
             }
-        } else if (event instanceof Event.NameConflict conflict) {
-            votes.onConflict(conflict, this);
-        } else if (event instanceof Event.QueryAsked asked) {
-            ReceivedQuery query = new ReceivedQuery(context, asked);
-            if (!asked.name().startsWith(Replies.INTERNAL)) {
-                return query;
+            case Event.NameConflict conflict -> votes.onConflict(conflict, this);
+            case Event.QueryAsked asked -> {
+                ReceivedQuery query = new ReceivedQuery(context, asked);
+                if (!asked.name().startsWith(Replies.INTERNAL)) {
+                    return query;
+                }
+                if (!votes.answer(query)) {
+                    clusterKeys().offer(query);
+                }
             }
-            if (!votes.answer(query)) {
-                clusterKeys().offer(query);
-            }
+            default -> {}
         }
         return null;
     }

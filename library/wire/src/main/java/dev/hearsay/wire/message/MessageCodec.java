@@ -170,8 +170,8 @@ public final class MessageCodec {
                 case Message.Suspect _ -> SUSPECT;
                 case Message.Dead _ -> DEAD;
                 case Message.Alive _ -> ALIVE;
-                case Message.UserEvent _, Message.Upper _ -> USER;
-                default -> throw new IllegalArgumentException(message.getClass() + " is not a single message");
+                case Message.Upper _ -> USER;
+                case Message.Compound _ -> throw new IllegalArgumentException("a compound is not a single message");
             };
         }
 

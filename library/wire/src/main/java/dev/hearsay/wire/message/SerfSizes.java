@@ -60,43 +60,39 @@ public final class SerfSizes {
     private SerfSizes() {}
 
     public static int of(Message.Upper message) {
-        if (message instanceof Message.LeaveIntent leave) {
-            return INTENT + ValueSizes.number(leave.time()) + ValueSizes.text(leave.node()) + Field.PRUNE.size() + BOOL;
-        } else if (message instanceof Message.BoundLeaveIntent bound) {
-            return of(bound.intent())
-                    + Field.INCARNATION.size()
-                    + ValueSizes.number(bound.incarnation())
-                    + (bound.forced() ? Field.FORCED.size() + BOOL : 0);
-        } else if (message instanceof Message.JoinIntent join) {
-            return INTENT + ValueSizes.number(join.time()) + ValueSizes.text(join.node());
-        } else if (message instanceof Message.UserEvent event) {
-            return EVENT
-                    + ValueSizes.number(event.time())
-                    + ValueSizes.text(event.name())
-                    + ValueSizes.bytes(event.payload());
-        } else if (message instanceof Message.Query query) {
-            return query(query);
-        } else if (message instanceof Message.QueryAnswer answer) {
-            return ANSWER
-                    + ValueSizes.text(answer.from())
-                    + ValueSizes.sequence(answer.id())
-                    + ValueSizes.number(answer.time())
-                    + ValueSizes.bytes(answer.payload());
-        } else if (message instanceof Message.Relay relay) {
-            return RELAY
-                    + ValueSizes.ip(relay.to())
-                    + ValueSizes.number(relay.to().port())
-                    + ValueSizes.text(relay.name())
-                    + of(relay.message());
-        } else if (message instanceof Message.Heartbeats heartbeats) {
-            return HEARTBEATS + ValueSizes.raw(heartbeats.beats().size() * Message.Beat.BYTES);
-        } else if (message instanceof Message.Extension frame) {
-            return EXTENSION + frame.body().length();
-        }
-        if (message instanceof Message.State state) {
-            return EXTENSION + StateCodec.size(state.frame());
-        }
-        return ((Message.User) message).content().length();
+        return switch (message) {
+            case Message.LeaveIntent leave ->
+                INTENT + ValueSizes.number(leave.time()) + ValueSizes.text(leave.node()) + Field.PRUNE.size() + BOOL;
+            case Message.BoundLeaveIntent bound ->
+                of(bound.intent())
+                        + Field.INCARNATION.size()
+                        + ValueSizes.number(bound.incarnation())
+                        + (bound.forced() ? Field.FORCED.size() + BOOL : 0);
+            case Message.JoinIntent join -> INTENT + ValueSizes.number(join.time()) + ValueSizes.text(join.node());
+            case Message.UserEvent event ->
+                EVENT
+                        + ValueSizes.number(event.time())
+                        + ValueSizes.text(event.name())
+                        + ValueSizes.bytes(event.payload());
+            case Message.Query query -> query(query);
+            case Message.QueryAnswer answer ->
+                ANSWER
+                        + ValueSizes.text(answer.from())
+                        + ValueSizes.sequence(answer.id())
+                        + ValueSizes.number(answer.time())
+                        + ValueSizes.bytes(answer.payload());
+            case Message.Relay relay ->
+                RELAY
+                        + ValueSizes.ip(relay.to())
+                        + ValueSizes.number(relay.to().port())
+                        + ValueSizes.text(relay.name())
+                        + of(relay.message());
+            case Message.Heartbeats heartbeats ->
+                HEARTBEATS + ValueSizes.raw(heartbeats.beats().size() * Message.Beat.BYTES);
+            case Message.Extension frame -> EXTENSION + frame.body().length();
+            case Message.State state -> EXTENSION + StateCodec.size(state.frame());
+            case Message.User user -> user.content().length();
+        };
     }
 
     private static int query(Message.Query query) {

@@ -201,23 +201,26 @@ public final class ScenarioRun implements Simulation.Listener {
     }
 
     private void onMembership(SimNode node, Event event, long now) {
-        if (event instanceof Event.MemberFailed failed) {
-            int subject = index(failed.member().name());
-            cluster.detections.failed(node.index(), subject, now);
-            if (cluster.truth.well(subject, now)) {
-                falseFailures++;
-                falseFailuresOfWell += cluster.truth.well(node.index(), now) ? 1 : 0;
-            } else if (cluster.truth.isUp(subject)) {
-                excused.add(subject, cluster.truth.excuse(subject));
+        switch (event) {
+            case Event.MemberFailed failed -> {
+                int subject = index(failed.member().name());
+                cluster.detections.failed(node.index(), subject, now);
+                if (cluster.truth.well(subject, now)) {
+                    falseFailures++;
+                    falseFailuresOfWell += cluster.truth.well(node.index(), now) ? 1 : 0;
+                } else if (cluster.truth.isUp(subject)) {
+                    excused.add(subject, cluster.truth.excuse(subject));
+                }
             }
-        } else if (event instanceof Event.MemberSuspected suspected) {
-            suspicions++;
-            if (suspected.accuser().equals(node.name())
-                    && cluster.truth.well(index(suspected.member().name()), now)) {
-                falseSuspicions++;
+            case Event.MemberSuspected suspected -> {
+                suspicions++;
+                if (suspected.accuser().equals(node.name())
+                        && cluster.truth.well(index(suspected.member().name()), now)) {
+                    falseSuspicions++;
+                }
             }
-        } else if (event instanceof Event.LeaveCompleted) {
-            cluster.truth.down(node.index());
+            case Event.LeaveCompleted _ -> cluster.truth.down(node.index());
+            default -> {}
         }
     }
 

@@ -134,23 +134,29 @@ public record MemberSelector(String text, List<Part> parts) {
     }
 
     private static void complain(Part part, Members members, List<String> complaints) {
-        if (part instanceof Range range && range.to >= members.count()) {
-            complaints.add("there is no n" + range.to + ": members are n0 to n" + (members.count() - 1));
-        } else if (part instanceof Zone zone && members.zone(zone.name).isEmpty()) {
-            complaints.add("there is no zone '" + zone.name + "' with members in it: see cluster.zones");
-        } else if (part instanceof Share share) {
-            complain(share.of, members, complaints);
-            if (share.share == 0) {
-                complaints.add("0 % are nobody: must be above 0 %");
+        switch (part) {
+            case Range range
+            when range.to >= members.count() ->
+                complaints.add("there is no n" + range.to + ": members are n0 to n" + (members.count() - 1));
+            case Zone zone
+            when members.zone(zone.name).isEmpty() ->
+                complaints.add("there is no zone '" + zone.name + "' with members in it: see cluster.zones");
+            case Share share -> {
+                complain(share.of, members, complaints);
+                if (share.share == 0) {
+                    complaints.add("0 % are nobody: must be above 0 %");
+                }
             }
-        } else if (part instanceof Count count) {
-            complain(count.of, members, complaints);
-            int among = complaints.isEmpty()
-                    ? members(count.of, members, new BitSet(), new Prng(0)).cardinality()
-                    : Integer.MAX_VALUE;
-            if (count.count < 1 || count.count > among) {
-                complaints.add("there are no " + count.count + " among " + among + ": must be 1 to " + among);
+            case Count count -> {
+                complain(count.of, members, complaints);
+                int among = complaints.isEmpty()
+                        ? members(count.of, members, new BitSet(), new Prng(0)).cardinality()
+                        : Integer.MAX_VALUE;
+                if (count.count < 1 || count.count > among) {
+                    complaints.add("there are no " + count.count + " among " + among + ": must be 1 to " + among);
+                }
             }
+            default -> {}
         }
     }
 
@@ -180,20 +186,21 @@ public record MemberSelector(String text, List<Part> parts) {
 
     private static BitSet members(Part part, Members members, BitSet other, Prng random) {
         BitSet set = new BitSet();
-        if (part instanceof All) {
-            set.set(0, members.count());
-        } else if (part instanceof Rest) {
-            set.set(0, members.count());
-            set.andNot(other);
-        } else if (part instanceof Range range) {
-            set.set(range.from, range.to + 1);
-        } else if (part instanceof Zone zone) {
-            set.or(members.zone(zone.name));
-        } else if (part instanceof Share share) {
-            BitSet among = members(share.of, members, other, random);
-            return some(Math.max(1, (int) Math.round(share.share * among.cardinality())), among, random);
-        } else if (part instanceof Count count) {
-            return some(count.count, members(count.of, members, other, random), random);
+        switch (part) {
+            case All _ -> set.set(0, members.count());
+            case Rest _ -> {
+                set.set(0, members.count());
+                set.andNot(other);
+            }
+            case Range range -> set.set(range.from, range.to + 1);
+            case Zone zone -> set.or(members.zone(zone.name));
+            case Share share -> {
+                BitSet among = members(share.of, members, other, random);
+                return some(Math.max(1, (int) Math.round(share.share * among.cardinality())), among, random);
+            }
+            case Count count -> {
+                return some(count.count, members(count.of, members, other, random), random);
+            }
         }
         return set;
     }
