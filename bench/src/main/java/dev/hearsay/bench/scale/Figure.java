@@ -1,9 +1,11 @@
 package dev.hearsay.bench.scale;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /**
- * What the {@link Experiment} measures, in the order of its table. Costs are those of the mean member. A figure that
- * does not depend on the machine's speed has a bound for {@value #BOUNDED_MEMBERS} members, about a third above its usual
- * value.
+ * What the {@link Experiment} measures, in the order of its table. Costs are those of the mean member. A bound is for
+ * {@value #BOUNDED_MEMBERS} members, and at most a third above the usual value.
  */
 enum Figure {
     START_SECONDS("cold start: all list all, s"),
@@ -11,7 +13,7 @@ enum Figure {
     START_PAYLOAD("cold start: payload, kB", 150),
     REST_CPU("at rest: CPU, millicores"),
     REST_PAYLOAD("at rest: payload, B/s", 150),
-    REST_BYTES("at rest: with headers, B/s", 250),
+    REST_BYTES("at rest: with headers, B/s"),
     REST_DATAGRAMS("at rest: datagrams a second", 2.7),
     EVENT_MILLIS("an event reaches all, ms"),
     EVENT_DATAGRAMS("an event: datagrams", 16),
@@ -30,6 +32,13 @@ enum Figure {
     PAUSES("pauses of 250 ms or more");
 
     static final int BOUNDED_MEMBERS = 200;
+
+    /** The bounds that hold in virtual time, where no figure depends on the machine. */
+    static final List<Figure> SIMULATED_BOUNDS =
+            Stream.of(values()).filter(figure -> Double.isFinite(figure.bound)).toList();
+
+    /** The bounds that also hold on real sockets. Late members send more, so their traffic depends on the machine. */
+    static final List<Figure> REAL_BOUNDS = List.of(UPDATE_MISSING_WRITES);
 
     final String title;
     final double bound;

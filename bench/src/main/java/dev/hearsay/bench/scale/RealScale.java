@@ -1,11 +1,14 @@
 package dev.hearsay.bench.scale;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.bench.LoopbackAgent;
 import dev.hearsay.bench.NetworkNamespace;
 import dev.hearsay.bench.detection.Spread;
 import dev.hearsay.bench.scale.Experiment.Part;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +43,7 @@ public final class RealScale {
         Files.createDirectories(ProcessTestbed.LOG.getParent());
         Files.deleteIfExists(ProcessTestbed.LOG);
         if (words.equals(List.of("check"))) {
-            System.exit(isWithinBounds(measure("real", Figure.BOUNDED_MEMBERS, Part.ALL)) ? 0 : 1);
+            System.exit(check() ? 0 : 1);
         }
         Part part = words.remove("start") ? Part.START : words.remove("update") ? Part.UPDATE : Part.ALL;
         int size = !words.isEmpty() && words.get(0).matches("[1-9][0-9]{1,3}")
@@ -70,14 +73,23 @@ public final class RealScale {
         }
     }
 
-    private static boolean isWithinBounds(Map<Figure, List<Double>> figures) {
-        List<String> excesses = new ArrayList<>();
-        figures.forEach((figure, values) -> values.stream()
-                .filter(value -> value > figure.bound)
-                .forEach(value ->
-                        excesses.add(figure.title + ": " + Spread.number(value) + " exceeds " + figure.bound)));
+    private static boolean check() throws Exception {
+        List<String> excesses = new ArrayList<>(excesses("simulated", Figure.SIMULATED_BOUNDS));
+        excesses.addAll(excesses("real", Figure.REAL_BOUNDS));
         System.out.println(excesses.isEmpty() ? "All counts are within their bounds." : String.join("\n", excesses));
         return excesses.isEmpty();
+    }
+
+    private static List<String> excesses(String testbed, List<Figure> bounded) throws Exception {
+        Map<Figure, List<Double>> figures = measure(testbed, Figure.BOUNDED_MEMBERS, Part.ALL);
+        List<String> excesses = new ArrayList<>();
+        for (Figure figure : bounded) {
+            double value = Collections.max(requireNonNull(figures.get(figure), figure.title));
+            if (value > figure.bound) {
+                excesses.add(testbed + ", " + figure.title + ": " + Spread.number(value) + " exceeds " + figure.bound);
+            }
+        }
+        return excesses;
     }
 
     private static void print(int size, Map<String, Map<Figure, List<Double>>> columns) {
