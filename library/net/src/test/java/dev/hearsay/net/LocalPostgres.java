@@ -17,8 +17,7 @@ public final class LocalPostgres {
     private final int port;
 
     public LocalPostgres(Path folder) throws IOException {
-        File[] versions = new File("/usr/lib/postgresql").listFiles(each -> new File(each, "bin/initdb").exists());
-        assumeTrue(versions != null && versions.length > 0, "the package postgresql is not installed");
+        Path bin = programs();
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
@@ -33,14 +32,21 @@ public final class LocalPostgres {
         command.addAll(List.of(
                 "sh",
                 "-c",
-                "$0/bin/initdb -N -U postgres --no-locale -E UTF8 data && exec $0/bin/postgres -D data -h 127.0.0.1 -k '' -F -p "
+                "$0/initdb -N -U postgres --no-locale -E UTF8 data && exec $0/postgres -D data -h 127.0.0.1 -k '' -F -p "
                         + port,
-                versions[0].toString()));
+                bin.toString()));
         server = new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("postgres.log").toFile())
                 .start();
+    }
+
+    /** Returns the folder of the server's programs, which Debian keeps off the PATH. Skips the test if there is none. */
+    public static Path programs() {
+        File[] versions = new File("/usr/lib/postgresql").listFiles(each -> new File(each, "bin/initdb").exists());
+        assumeTrue(versions != null && versions.length > 0, "the package postgresql is not installed");
+        return versions[0].toPath().resolve("bin");
     }
 
     public String url() {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.net.Await;
+import dev.hearsay.net.LocalPostgres;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -12,17 +13,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Five processes raise a row in PostgreSQL under one lease, while its holder is killed, stopped and cut off in turn. The
- * database has a network of its own, so a holder that is cut off from the voters can still write.
+ * database has a network of its own, so a holder that is cut off from the voters can still write. A round of the
+ * three faults takes half a minute, and {@code -Dhearsay.rounds} asks for more than one.
  */
-@EnabledIfSystemProperty(
-        named = "hearsay.postgres",
-        matches = "\\d+",
-        disabledReason = "takes half a minute for each round: -Dhearsay.postgres=ROUNDS")
 class FencedRowTest {
     private static final String URL = "postgresql://postgres@10.2.0.9/postgres";
 
@@ -33,11 +30,10 @@ class FencedRowTest {
     @Test
     @Timeout(1800)
     void no_update_is_lost(@TempDir Path folder) throws Exception {
-        Stream.of("initdb", "postgres", "psql")
-                .forEach(program -> Installed.require(program, "PostgreSQL's bin on the PATH"));
+        Path bin = LocalPostgres.programs();
         try (Network network = Network.create()) {
             database = network.host("db").plug("eth0", "storage", "10.2.0.9/24");
-            ProcessOnHost postgres = startPostgres(folder);
+            ProcessOnHost postgres = startPostgres(bin, folder);
             for (int i = 1; i <= 5; i++) {
                 hosts.add(network.host("w" + i)
                         .plug("eth0", "lan", "10.1.0." + i + "/24")
@@ -47,7 +43,7 @@ class FencedRowTest {
             for (ProcessOnHost worker : workers) {
                 worker.awaitLog("ready");
             }
-            for (int i = 0; i < 3 * Integer.getInteger("hearsay.postgres"); i++) {
+            for (int i = 0; i < 3 * Integer.getInteger("hearsay.rounds", 1); i++) {
                 disturbHolder(i % 3);
             }
             String counts = sql("SELECT count(*) FILTER (WHERE accepted), (SELECT value FROM fenced), count(*),"
@@ -100,13 +96,21 @@ class FencedRowTest {
     }
 
     /** PostgreSQL refuses to run as root. */
-    private ProcessOnHost startPostgres(Path folder) throws Exception {
+    private ProcessOnHost startPostgres(Path bin, Path folder) throws Exception {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
         String script =
-                "cd \"$0\" && initdb -N -U postgres data && echo 'host all all 10.2.0.0/24 trust' >>data/pg_hba.conf"
-                        + " && exec postgres -D data -h 10.2.0.9 -k '' -F";
+                "cd \"$0\" && $1/initdb -N -U postgres data && echo 'host all all 10.2.0.0/24 trust' >>data/pg_hba.conf"
+                        + " && exec $1/postgres -D data -h 10.2.0.9 -k '' -F";
         ProcessOnHost postgres = database.start(List.of(
-                "setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", "sh", "-c", script, "" + folder));
+                "setpriv",
+                "--reuid=65534",
+                "--regid=65534",
+                "--clear-groups",
+                "sh",
+                "-c",
+                script,
+                "" + folder,
+                "" + bin));
         postgres.awaitLog("ready to accept connections");
         sql(
                 "CREATE TABLE fenced AS SELECT 0::bigint AS value, 0::bigint AS token, ''::text AS holder;"
