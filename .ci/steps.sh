@@ -46,7 +46,7 @@ begin() {
     [ $# -gt 1 ] || chosen=("${steps[@]}")
     for step in "${chosen[@]}"; do
         case $step in -h | -help | --help) usage; exit 0 ;; esac
-        declare -F "step_$step" >/dev/null || refuse "'$step' is none of the steps: ${steps[*]}"
+        [[ " ${steps[*]} " = *" $step "* ]] || refuse "'$step' is none of the steps: ${steps[*]}"
     done
     # Outside the checkout, because a build deletes target.
     mkdir -p "$cache/logs"
@@ -89,6 +89,18 @@ run_tests() {
         grep -E '^[0-9]+ passed' "$logs/progress"
     } | note
     return "$status"
+}
+
+# The steps that the landing check and the release check share.
+step_lint() { show .ci/lint; }
+step_format() { show mvn -B -ntp -q -Pfull spotless:check -pl '!examples/spring-orders,!tests/beside-grpc'; }
+step_patches() { at_lowest_priority tests/planted/run --check; }
+
+step_package() {
+    show python3 tests/system/test_checkers.py
+    show tests/system/fsync
+    show tests/system/shop --restarts=3
+    show tests/system/confirmed --kills=4
 }
 
 # lanes 'STEP...'...: runs the chosen steps of each argument one after the other, and the arguments side by side.

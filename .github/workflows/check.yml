@@ -4,7 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
-  # A run that is started by hand adds the release check.
+  # A run that is started by hand is the release check, which contains the landing check.
   workflow_dispatch:
 
 permissions:
@@ -50,6 +50,7 @@ jobs:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
       - run: .ci/run
+        if: github.event_name != 'workflow_dispatch'
       - run: tests/gate
         if: github.event_name == 'workflow_dispatch'
       - uses: actions/upload-artifact@v7

@@ -44,7 +44,9 @@ jobs:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
       - run: .ci/install
-      - run: tests/explore --seed="$GITHUB_RUN_ID" 270
+      - run: tests/nightly
+      - run: tests/explore --seed="$GITHUB_RUN_ID" 210
+        if: ${{ !cancelled() }}
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
