@@ -6,7 +6,6 @@ import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.core.Config;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -21,31 +20,19 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class Loopback implements AutoCloseable {
     private static final int JOINS_AT_ONCE = 32;
+    private static final int JOIN_ATTEMPTS = 10;
     private static final int PORT = 7946;
     private static final int REPORT_SECONDS = 5;
 
     private final int size;
-    private final Config config;
     private final List<Cluster> nodes = new ArrayList<>();
     private final AtomicInteger complete = new AtomicInteger();
     private final AtomicInteger suspicions = new AtomicInteger();
     private final AtomicInteger failures = new AtomicInteger();
 
-    private boolean encrypted;
-
     /** So many nodes with the LAN preset. */
     public Loopback(int size) {
-        this(size, Config.lan());
-    }
-
-    Loopback(int size, Config config) {
         this.size = size;
-        this.config = config;
-    }
-
-    /** Has the nodes encrypt with AES-256; call it before they start. */
-    public void encrypt() {
-        encrypted = true;
     }
 
     /**
@@ -61,7 +48,7 @@ public final class Loopback implements AutoCloseable {
             Cluster node = start(i);
             nodes.add(node);
             joining.acquire();
-            joins.add(BenchTls.join(node, i == 0 ? List.of() : List.of(address(0)))
+            joins.add(join(node, i == 0 ? List.of() : List.of(address(0)))
                     .whenComplete((result, failure) -> joining.release()));
         }
         System.out.printf("started   %7.2f s  %d nodes%n", Machine.seconds(start), size);
@@ -86,15 +73,30 @@ public final class Loopback implements AutoCloseable {
         return seconds;
     }
 
+    /**
+     * Joins in up to {@value #JOIN_ATTEMPTS} attempts, and returns the last one's result. Many cold members on few cores
+     * can exceed the timeout.
+     */
+    public static CompletableFuture<JoinResult> join(Cluster node, List<String> seeds) {
+        return join(node, seeds, 1);
+    }
+
+    private static CompletableFuture<JoinResult> join(Cluster node, List<String> seeds, int attempt) {
+        return node.join(seeds).thenCompose(result -> {
+            if (seeds.isEmpty() || result.contacted() > 0 || attempt == JOIN_ATTEMPTS) {
+                return CompletableFuture.completedFuture(result);
+            }
+            System.err.println("repeating a failed join: " + result);
+            return join(node, seeds, attempt + 1);
+        });
+    }
+
     private Cluster start(int index) {
-        Hearsay.Builder builder = BenchTls.builder();
-        if (encrypted) {
-            builder.encrypt(Base64.getEncoder().encodeToString(new byte[32]));
-        }
-        Cluster node = builder.name("node-" + index)
+        Cluster node = Hearsay.builder()
+                .name("node-" + index)
                 .bind(address(index), PORT)
                 .tag("role", "bench")
-                .config(config)
+                .config(Config.lan())
                 .start();
         // Itself is a member from the start, and joined before anybody could listen.
         AtomicInteger seen = new AtomicInteger(1);
@@ -115,30 +117,12 @@ public final class Loopback implements AutoCloseable {
         return Collections.unmodifiableList(nodes);
     }
 
-    /** Suspicions since the last call, as many as nodes heard of them. */
-    int takeSuspicions() {
-        return suspicions.getAndSet(0);
-    }
-
-    /** Failures since the last call, as many as nodes heard of them. */
-    int takeFailures() {
-        return failures.getAndSet(0);
-    }
-
     private String faults() {
         return suspicions.get() + " suspicions, " + failures.get() + " failures";
     }
 
-    /** How many nodes see exactly all as live at this moment. */
-    long exact() {
-        String all = Integer.toString(size);
-        return nodes.stream()
-                .filter(node -> all.equals(node.stats().get("hearsay.members_live")))
-                .count();
-    }
-
     /** Sums over all nodes of their figures, by name without the prefix; without those that are 0. */
-    public Map<String, Long> sums() {
+    Map<String, Long> sums() {
         Map<String, Long> sums = new TreeMap<>();
         for (Cluster node : nodes) {
             node.stats().forEach((key, value) -> {

@@ -32,7 +32,6 @@ public final class LoopbackAgent {
                 List.of("agent", "-node=" + name, "-bind=" + host + ":" + PORT, "-rpc-addr=" + host + ":" + RPC_PORT));
         if (!serf) {
             command.addAll(List.of("-stop-with-parent", "-http-addr=off"));
-            command.addAll(BenchTls.flags());
         }
         if (!seed.isEmpty()) {
             command.add("-join=" + seed + ":" + PORT);

@@ -58,17 +58,8 @@ public final class Machine {
         return 0;
     }
 
-    /** Datagrams of whomever that found the receiver's buffer full; 0 where that is not known. */
-    public static long datagramsOverflowed() throws IOException {
-        return udpCounter("RcvbufErrors");
-    }
-
     /** Datagrams sent by whomever; 0 where that is not known. */
     public static long datagramsSent() throws IOException {
-        return udpCounter("OutDatagrams");
-    }
-
-    private static long udpCounter(String name) throws IOException {
         List<String> udp = lines("/proc/net/snmp").stream()
                 .filter(l -> l.startsWith("Udp:"))
                 .toList();
@@ -76,7 +67,7 @@ public final class Machine {
             return 0;
         }
         List<String> names = List.of(udp.get(0).split(" "));
-        int at = names.indexOf(name);
+        int at = names.indexOf("OutDatagrams");
         return at < 0 ? 0 : Long.parseLong(udp.get(1).split(" ")[at]);
     }
 

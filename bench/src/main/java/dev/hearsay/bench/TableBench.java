@@ -1,6 +1,5 @@
 package dev.hearsay.bench;
 
-import dev.hearsay.bench.wire.NewsTraffic;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Message;
@@ -83,7 +82,14 @@ public final class TableBench {
         try {
             byte[] packet = codec.encode(announcement(i));
             Message.Alive alive = (Message.Alive) codec.decode(packet, 0, packet.length);
-            return new Member(NewsTraffic.claim(alive, MemberState.ALIVE), false, i);
+            Claim claim = new Claim(
+                    alive.node(),
+                    alive.incarnation(),
+                    alive.address(),
+                    alive.meta(),
+                    alive.versions(),
+                    MemberState.ALIVE);
+            return new Member(claim, false, i);
         } catch (WireException e) {
             throw new IllegalStateException(e);
         }

@@ -1,8 +1,9 @@
 package dev.hearsay.bench.detection;
 
+import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.MemberEvent;
-import dev.hearsay.bench.BenchTls;
+import dev.hearsay.bench.Loopback;
 import dev.hearsay.bench.LoopbackAgent;
 import dev.hearsay.core.Config;
 import java.io.BufferedReader;
@@ -26,7 +27,7 @@ public final class Host {
         List<Cluster> nodes = new ArrayList<>();
         for (int i = Integer.parseInt(args[2]); i <= Integer.parseInt(args[3]); i++) {
             String name = "n" + i;
-            Cluster node = BenchTls.builder()
+            Cluster node = Hearsay.builder()
                     .name(name)
                     .bind(network + "." + i, LoopbackAgent.PORT)
                     .config(Config.lan())
@@ -36,7 +37,7 @@ public final class Host {
             node.onUserEvent(event -> System.out.println(
                     name + " heard " + new String(event.payload().toArray(), StandardCharsets.UTF_8)));
             if (i != Integer.parseInt(args[1])) {
-                BenchTls.join(node, List.of(network + "." + args[1] + ":" + LoopbackAgent.PORT))
+                Loopback.join(node, List.of(network + "." + args[1] + ":" + LoopbackAgent.PORT))
                         .join()
                         .orThrow();
             }

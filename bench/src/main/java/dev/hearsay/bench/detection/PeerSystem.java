@@ -1,6 +1,7 @@
 package dev.hearsay.bench.detection;
 
 import dev.hearsay.agent.Version;
+import dev.hearsay.bench.LoopbackAgent;
 import dev.hearsay.bench.events.Stopwatch;
 import java.io.BufferedReader;
 import java.io.File;
@@ -81,7 +82,7 @@ enum PeerSystem {
     }
 
     private static List<String> ours(int first, int last) {
-        return OurPool.host(NETWORK, first, last);
+        return LoopbackAgent.java(Host.class.getName(), NETWORK, "1", String.valueOf(first), String.valueOf(last));
     }
 
     /** With its own libraries, which would not go together with ours. */
@@ -100,7 +101,7 @@ enum PeerSystem {
                 String.valueOf(last));
     }
 
-    /** The command that runs a {@link Stopwatch} with so many members. All get the heap of {@code bench/run events}. */
+    /** The command that runs a {@link Stopwatch} with so many members. All systems get the same heap. */
     List<String> stopwatch(int size) {
         List<String> command = new ArrayList<>(List.of(JAVA, "-Xms2g", "-Xmx2g", "-Xmn1g", "-XX:+UseParallelGC"));
         String ours = System.getProperty("java.class.path");

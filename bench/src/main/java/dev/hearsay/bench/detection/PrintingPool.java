@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Members in processes that print what they see. The watchers live in a few of them, because twenty JVMs on two cores would
  * measure the JVMs.
  */
-class PrintingPool extends Pool {
+final class PrintingPool extends Pool {
     private static final int MEMBERS_PER_PROCESS = 5;
     private static final int SEED_SECONDS = 180;
 

@@ -1,8 +1,6 @@
 package dev.hearsay.bench.detection;
 
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -10,7 +8,6 @@ import java.util.concurrent.TimeUnit;
 /** Who lists whom as alive, and since when, as far as the watchers have told. Thread-safe. */
 final class Views {
     private final Map<String, Map<String, View>> bySubject = new HashMap<>();
-    private final Map<String, List<Long>> failures = new HashMap<>();
 
     /** Alive or failed, and the time on the monotonic clock when that was told. */
     private record View(boolean alive, long since) {}
@@ -18,15 +15,7 @@ final class Views {
     /** A watcher now lists the subject as alive, or as failed. */
     synchronized void saw(String watcher, String subject, boolean alive) {
         bySubject.computeIfAbsent(subject, any -> new HashMap<>()).put(watcher, new View(alive, System.nanoTime()));
-        if (!alive) {
-            failures.computeIfAbsent(subject, any -> new ArrayList<>()).add(System.nanoTime());
-        }
         notifyAll();
-    }
-
-    /** When watchers have reported the subject failed, in that order. */
-    synchronized List<Long> failures(String subject) {
-        return List.copyOf(failures.getOrDefault(subject, List.of()));
     }
 
     /**

@@ -1,4 +1,4 @@
-/** How long twenty agents need to list one of them as failed, and as alive again: ours and the real Serf's. */
+/** How soon all members know of a failure or have a message, in Hearsay and in other systems. */
 @NullMarked
 package dev.hearsay.bench.detection;
 

@@ -1,15 +1,9 @@
 package dev.hearsay.bench.events;
 
-import dev.hearsay.core.Bytes;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.function.Consumer;
 
 /** When events arrived, by number. Thread-safe. */
-final class Arrivals implements Consumer<Bytes> {
-    /** {@code -Dbytes} fills payloads up to that length. */
-    private static final int LEAST_BYTES = Integer.getInteger("bytes", 0);
-
+final class Arrivals {
     private final int members;
     private long[] last = new long[1024];
     private int[] counts = new int[1024];
@@ -17,12 +11,6 @@ final class Arrivals implements Consumer<Bytes> {
     /** Of so many members each hears each event once. */
     Arrivals(int members) {
         this.members = members;
-    }
-
-    /** A member hears the event with that payload now. */
-    @Override
-    public void accept(Bytes payload) {
-        heard(payload.text());
     }
 
     /** A member hears the event with that number now. */
@@ -59,10 +47,5 @@ final class Arrivals implements Consumer<Bytes> {
             wait(left);
         }
         return last[number];
-    }
-
-    static byte[] payload(long number) {
-        String digits = Long.toString(number);
-        return ("0".repeat(Math.max(0, LEAST_BYTES - digits.length())) + digits).getBytes(StandardCharsets.US_ASCII);
     }
 }

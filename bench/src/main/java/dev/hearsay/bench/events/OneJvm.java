@@ -6,99 +6,67 @@ import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.UserEvent;
 import dev.hearsay.bench.Loopback;
 import dev.hearsay.core.Bytes;
-import java.util.Map;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Our nodes, all in this JVM, each with a listener. */
-final class OneJvm implements Members {
+final class OneJvm implements Stopwatch.Sender {
+    /** The name of the event, the tag and the map. */
+    private static final String NAME = "bench";
+
     private static final int GIVE_UP_SECONDS = 300;
 
-    /** Writes go to so many keys in turn. */
-    private static final int KEYS = 10_000;
+    private final List<Cluster> nodes;
 
-    private final Carrier carrier;
-    private final int size;
-    private final Consumer<Bytes> arrivals;
-    private final Loopback nodes;
-
-    OneJvm(int size, Consumer<Bytes> arrivals, Carrier carrier) {
-        this.carrier = carrier;
-        this.size = size;
-        this.arrivals = arrivals;
-        this.nodes = new Loopback(size);
+    private OneJvm(List<Cluster> nodes) {
+        this.nodes = nodes;
     }
 
-    OneJvm encrypted() {
-        nodes.encrypt();
-        return this;
-    }
-
-    @Override
-    public String kind() {
-        return carrier == Carrier.EVENTS ? "hearsay, one JVM" : "hearsay writes, one JVM";
-    }
-
-    @Override
-    public int size() {
-        return size;
-    }
-
-    @Override
-    public void start() throws InterruptedException {
-        if (Double.isNaN(nodes.converge(GIVE_UP_SECONDS))) {
+    /** Starts so many nodes, and returns when each sees all others. They run until the JVM ends. */
+    static OneJvm start(int size, Consumer<String> heard) throws InterruptedException {
+        Loopback pool = new Loopback(size);
+        if (Double.isNaN(pool.converge(GIVE_UP_SECONDS))) {
             throw new IllegalStateException("the nodes do not find each other");
         }
-        for (Cluster node : nodes.nodes()) {
+        for (Cluster node : pool.nodes()) {
             node.state().watch(change -> {
                 Bytes value = change.after();
                 if (value != null) {
-                    arrivals.accept(value);
+                    heard.accept(value.text());
                 }
             });
-            node.listen(new Hearing());
+            node.listen(new Hearing(heard));
         }
+        return new OneJvm(pool.nodes());
     }
 
     @Override
-    public void fire(int member, long number) {
-        fire(carrier, member, number);
-    }
-
     @SuppressWarnings("FutureReturnValueIgnored") // An event that was not taken does not arrive.
-    void fire(Carrier by, int member, long number) {
-        Cluster node = nodes.nodes().get(member);
-        if (by == Carrier.EVENTS) {
-            node.event(EVENT, Arrivals.payload(number));
-        } else if (by == Carrier.TAGS) {
-            node.tag(EVENT, Long.toString(number));
-        } else {
-            node.state().map(EVENT, Codec.BYTES).put("key-" + number % KEYS, Arrivals.payload(number));
+    public void send(Carrier carrier, int member, int number) {
+        Cluster node = nodes.get(member);
+        String text = Integer.toString(number);
+        byte[] payload = text.getBytes(StandardCharsets.US_ASCII);
+        switch (carrier) {
+            case EVENTS -> node.event(NAME, payload);
+            case TAGS -> node.tag(NAME, text);
+            case WRITES -> node.state().map(NAME, Codec.BYTES).put("key-" + number, payload);
         }
     }
 
-    @Override
-    public Map<String, Long> sums() {
-        return nodes.sums();
-    }
-
-    @Override
-    public void close() {
-        nodes.close();
-    }
-
-    private final class Hearing implements Cluster.Listener {
+    private record Hearing(Consumer<String> heard) implements Cluster.Listener {
         @Override
         public void onEvent(MemberEvent event) {
-            String tag = event.member().tags().get(EVENT);
+            String tag = event.member().tags().get(NAME);
             if (event.kind() == MemberEvent.Kind.UPDATED && tag != null) {
-                arrivals.accept(Bytes.of(tag));
+                heard.accept(tag);
             }
         }
 
         @Override
         public void onUserEvent(UserEvent event) {
-            if (event.name().equals(EVENT)) {
-                arrivals.accept(event.payload());
+            if (event.name().equals(NAME)) {
+                heard.accept(event.payload().text());
             }
         }
     }

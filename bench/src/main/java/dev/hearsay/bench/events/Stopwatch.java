@@ -30,11 +30,7 @@ public final class Stopwatch {
     /** Runs our nodes. The argument is their number. */
     public static void main(String[] args) throws Exception {
         int size = Integer.parseInt(args[0]);
-        run(size, heard -> {
-            OneJvm nodes = new OneJvm(size, payload -> heard.accept(payload.text()), Carrier.EVENTS);
-            nodes.start();
-            return nodes::fire;
-        });
+        run(size, heard -> OneJvm.start(size, heard));
     }
 
     /** Runs so many members, and ends the JVM when its standard input ends. */

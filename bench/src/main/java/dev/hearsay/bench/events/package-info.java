@@ -1,4 +1,4 @@
-/** How soon user events reach all members, and how many a second they bear: ours and the real Serf's. */
+/** Times an event, a tag or a write among members that share one JVM, for {@code bench/run delivery}. */
 @NullMarked
 package dev.hearsay.bench.events;
 

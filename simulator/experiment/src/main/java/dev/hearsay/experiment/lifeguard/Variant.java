@@ -2,8 +2,6 @@ package dev.hearsay.experiment.lifeguard;
 
 import dev.hearsay.core.Config;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * One configuration of the same core.
@@ -12,14 +10,7 @@ import java.util.List;
  * @param alpha Lifeguard's name for {@code suspicionMult}
  */
 public record Variant(String system, int alpha, Config config) {
-    /** Plain SWIM; see {@link #swim}. */
-    public static final String SWIM = "SWIM";
-    /** All of Lifeguard; see {@link #lifeguard}. */
-    public static final String LIFEGUARD = "Lifeguard";
-    /** Hearsay as it is; see {@link #hearsay}. */
-    public static final String HEARSAY = "Hearsay";
-
-    /** Returns sWIM as Lifeguard's paper measures it: a fixed suspicion, no local health, no buddy system. */
+    /** Returns SWIM as Lifeguard's paper measures it: a fixed suspicion, no local health, no buddy system. */
     public static Variant swim(int alpha) {
         Config config = memberlist().toBuilder()
                 .suspicionMult(alpha)
@@ -28,14 +19,14 @@ public record Variant(String system, int alpha, Config config) {
                 .healthMax(1)
                 .buddySystem(false)
                 .build();
-        return new Variant(SWIM, alpha, config);
+        return new Variant("SWIM", alpha, config);
     }
 
-    /** Returns lifeguard, with the paper's beta of 6 and K of 3. */
+    /** Returns Lifeguard, with the paper's beta of 6 and K of 3. */
     public static Variant lifeguard(int alpha) {
         Config config =
                 memberlist().toBuilder().suspicionMult(alpha).confirmations(3).build();
-        return new Variant(LIFEGUARD, alpha, config);
+        return new Variant("Lifeguard", alpha, config);
     }
 
     /** Returns SWIM with Lifeguard's first part: a member that misses answers probes more slowly (LHA-Probe). */
@@ -59,22 +50,10 @@ public record Variant(String system, int alpha, Config config) {
         return new Variant("Buddy System", alpha, config);
     }
 
-    /** Returns hearsay's LAN profile. */
+    /** Returns Hearsay's LAN profile. */
     public static Variant hearsay(int alpha) {
         return new Variant(
-                HEARSAY, alpha, Config.lan().toBuilder().suspicionMult(alpha).build());
-    }
-
-    /** Returns all variants that the experiment compares. The first is the baseline. */
-    public static List<Variant> all() {
-        List<Variant> all = new ArrayList<>(List.of(swim(5)));
-        for (int alpha = 5; alpha >= 2; alpha--) {
-            all.add(lifeguard(alpha));
-        }
-        for (int alpha = 5; alpha >= 2; alpha--) {
-            all.add(hearsay(alpha));
-        }
-        return all;
+                "Hearsay", alpha, Config.lan().toBuilder().suspicionMult(alpha).build());
     }
 
     /** Returns memberlist's failure detector, and nothing else that only Hearsay has. */
@@ -84,10 +63,5 @@ public record Variant(String system, int alpha, Config config) {
                 .forwardDelay(Duration.ZERO)
                 .flapThreshold(0)
                 .build();
-    }
-
-    /** Returns system and alpha. */
-    public String name() {
-        return system + " " + alpha;
     }
 }

@@ -13,7 +13,7 @@ import dev.hearsay.sim.Simulation;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/** One simulated cluster in which one member after the other writes: when each write is visible at each member, and what it costs. */
+/** One simulated cluster in which one member after the other writes: when each write is visible at all members, and what it costs. */
 public final class WriteSpread implements Simulation.Listener {
     private static final Duration WARM_UP = Duration.ofSeconds(2);
     private static final Duration GIVE_UP = Duration.ofMinutes(1);
@@ -23,7 +23,6 @@ public final class WriteSpread implements Simulation.Listener {
 
     private static final int VALUE_BYTES = 200;
 
-    private final StateTraffic traffic = new StateTraffic();
     private final Simulation sim;
     private final int members;
     private final Prng random;
@@ -37,29 +36,12 @@ public final class WriteSpread implements Simulation.Listener {
         /** Until the last member has a write. */
         public final Delays all = new Delays();
 
-        /** Until one has it. */
-        public final Delays one = new Delays();
-
-        /** Sums over all writes and members. */
+        /** The copies that members have received, summed over all writes. */
         public long received;
-
-        public long sent;
-        public long announced;
-        public long wanted;
-        public long bytes;
-
-        /** Bytes that a member sends in a second while nothing is written. */
-        public double idle;
 
         public void add(Figures other) {
             all.addAll(other.all);
-            one.addAll(other.one);
             received += other.received;
-            sent += other.sent;
-            announced += other.announced;
-            wanted += other.wanted;
-            bytes += other.bytes;
-            idle += other.idle;
         }
     }
 
@@ -71,10 +53,8 @@ public final class WriteSpread implements Simulation.Listener {
                 .warm()
                 .unchecked()
                 .network(Network.fixed(Duration.ofMillis(1)).withLoss(loss))
-                .codec(traffic)
                 .delegates(node -> new SharingDelegate(config))
                 .start()
-                .listen(traffic)
                 .listen(this);
     }
 
@@ -82,7 +62,6 @@ public final class WriteSpread implements Simulation.Listener {
     public static Figures run(int members, StateConfig config, double loss, long seed, int writes) {
         WriteSpread spread = new WriteSpread(members, config, loss, seed);
         spread.sim.run(WARM_UP);
-        spread.figures.idle = (double) spread.traffic.sums / members / WARM_UP.toSeconds();
         for (int i = 0; i < writes; i++) {
             spread.write(i);
         }
@@ -90,7 +69,6 @@ public final class WriteSpread implements Simulation.Listener {
     }
 
     private void write(int number) {
-        traffic.clear();
         long before = received();
         heard = 0;
         key = Bytes.of(("key-" + number).getBytes(StandardCharsets.US_ASCII));
@@ -103,10 +81,6 @@ public final class WriteSpread implements Simulation.Listener {
         sim.runUntil(() -> heard == members, GIVE_UP);
         sim.run(REST);
         figures.received += received() - before;
-        figures.sent += traffic.copies;
-        figures.announced += traffic.announced;
-        figures.wanted += traffic.wanted;
-        figures.bytes += traffic.forNews();
     }
 
     private long received() {
@@ -120,11 +94,9 @@ public final class WriteSpread implements Simulation.Listener {
         if (event instanceof Event.StateChanged change) {
             Entry after = change.after();
             if (after != null && after.id().key().equals(key)) {
-                long delay = sim.now().toNanos() - began;
                 heard++;
-                figures.one.add(delay);
                 if (heard == members) {
-                    figures.all.add(delay);
+                    figures.all.add(sim.now().toNanos() - began);
                 }
             }
         }

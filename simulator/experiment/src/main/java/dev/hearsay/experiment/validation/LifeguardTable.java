@@ -2,7 +2,6 @@ package dev.hearsay.experiment.validation;
 
 import dev.hearsay.experiment.lifeguard.Anomaly;
 import dev.hearsay.experiment.lifeguard.Detect;
-import dev.hearsay.experiment.lifeguard.Detect.Latencies;
 import dev.hearsay.experiment.lifeguard.Variant;
 import dev.hearsay.experiment.validation.Table.Figure;
 import dev.hearsay.experiment.validation.Table.Row;
@@ -36,7 +35,7 @@ final class LifeguardTable extends Section {
                 well for I, again and again for two minutes. C is 4, 16 or 32, D 0.5, 2, 8 or 33 s, I 64 ms, 1 s or 4 s in turns: 12 anomalies, a part of
                 the paper's, which has hundreds of hours. *FP* are failures told of members that were never blocked; *FP-* those of them told
                 by members that never were, either. *Latency* is the median time until all list a silent member as failed.
-                `bench/run lifeguard` runs more of it, and draws it. The last row is Hearsay's own configuration.
+                The last row is Hearsay's own configuration.
                 """, """
                 * FP: the order of the configurations comes out, and so does that LHA-Suspicion does nearly all the work and the buddy system
                   alone none. The percentages depend on which anomalies are summed; the paper sums more, of which we do not know all. In
@@ -74,7 +73,6 @@ final class LifeguardTable extends Section {
 
     private static Row row(Published paper, Sums sums, Sums base) {
         Anomaly.Result result = sums.anomalies;
-        double latency = Latencies.median(sums.hung.full());
         return new Row(
                 List.of(paper.variant.system(), "" + paper.variant.alpha()),
                 List.of(
@@ -87,8 +85,8 @@ final class LifeguardTable extends Section {
                         percent((double) result.atHealthy(), (double) base.anomalies.atHealthy(), paper.atHealthy),
                         percent((double) result.packets(), (double) base.anomalies.packets(), paper.packets),
                         percent((double) result.bytes(), (double) base.anomalies.bytes(), paper.bytes),
-                        percent(latency, Latencies.median(base.hung.full()), paper.latency),
-                        Figure.of(latency)));
+                        percent(sums.latency, base.latency, paper.latency),
+                        Figure.of(sums.latency)));
     }
 
     private static Figure percent(double value, double base, double published) {
@@ -119,8 +117,8 @@ final class LifeguardTable extends Section {
         return quick ? List.of(new Anomaly(32, 8, 16_384, 1_024, 60), new Anomaly(32, 8, 32_768, 64, 60)) : all;
     }
 
-    /** What one configuration did. */
-    private record Sums(Anomaly.Result anomalies, Latencies hung) {}
+    /** What one configuration did. The latency is the median, in seconds. */
+    private record Sums(Anomaly.Result anomalies, double latency) {}
 
     /** Uses the same seeds for each configuration, so that the same members are blocked. */
     private static Sums measure(Trials trials, Variant variant, List<Anomaly> anomalies) {
@@ -133,9 +131,11 @@ final class LifeguardTable extends Section {
                                 anomalies.get(number % anomalies.size()).run(variant, seed))
                 .stream()
                 .reduce(Anomaly.Result.NONE, Anomaly.Result::plus);
-        Latencies hung = new Latencies(new ArrayList<>(), new ArrayList<>());
-        trials.each("hung", trials.size(1, 2), seed -> Detect.run(MEMBERS, variant, Detect.Kind.HUNG, seed))
-                .forEach(hung::add);
-        return new Sums(sum, hung);
+        List<Double> latencies =
+                trials.each("hung", trials.size(1, 2), seed -> Detect.run(MEMBERS, variant, seed)).stream()
+                        .flatMap(List::stream)
+                        .sorted()
+                        .toList();
+        return new Sums(sum, latencies.get(latencies.size() / 2));
     }
 }

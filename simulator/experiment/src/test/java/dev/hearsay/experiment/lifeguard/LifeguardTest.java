@@ -1,11 +1,7 @@
-package dev.hearsay.bench.lifeguard;
+package dev.hearsay.experiment.lifeguard;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.core.Config;
-import dev.hearsay.experiment.lifeguard.Anomaly;
-import dev.hearsay.experiment.lifeguard.Variant;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -35,17 +31,5 @@ class LifeguardTest {
         String all = "SWIM 5: " + swim + ", Lifeguard 2: " + lifeguard + ", Hearsay 2: " + hearsay;
         assertTrue(falsePositives(Variant.lifeguard(5)) < swim, all);
         assertTrue(lifeguard > 0 && hearsay < lifeguard, all);
-    }
-
-    @Test
-    void a_storm_of_garbage_collection_makes_nobody_fail() {
-        List<GcStorm.Result> storms = LongStream.rangeClosed(1, 5)
-                .parallel()
-                .mapToObj(seed -> GcStorm.run(20, Config.lan(), seed, 6))
-                .toList();
-        for (GcStorm.Result storm : storms) {
-            assertEquals(0, storm.failures(), storms::toString);
-            assertTrue(storm.pauses() > 300, storms::toString);
-        }
     }
 }

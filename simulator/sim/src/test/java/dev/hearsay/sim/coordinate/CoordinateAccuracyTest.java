@@ -1,4 +1,4 @@
-package dev.hearsay.bench.coordinate;
+package dev.hearsay.sim.coordinate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

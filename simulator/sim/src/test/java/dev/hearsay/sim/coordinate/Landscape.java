@@ -1,4 +1,4 @@
-package dev.hearsay.bench.coordinate;
+package dev.hearsay.sim.coordinate;
 
 import dev.hearsay.core.Prng;
 import java.time.Duration;
@@ -7,7 +7,7 @@ import java.time.Duration;
  * How far places are apart: the true round trip between each two. Immutable. The shapes are those with which Serf tests its
  * coordinates, so that errors can be compared.
  */
-public final class Landscape {
+final class Landscape {
     private final long[][] nanos;
 
     private Landscape(int places, Distance distance) {
@@ -26,12 +26,12 @@ public final class Landscape {
     }
 
     /** All on one line, the neighbours that far apart. */
-    public static Landscape line(int places, Duration spacing) {
+    static Landscape line(int places, Duration spacing) {
         return new Landscape(places, (a, b) -> (b - a) * spacing.toNanos());
     }
 
     /** A square grid, neighbours that far apart. */
-    public static Landscape grid(int side, Duration spacing) {
+    static Landscape grid(int side, Duration spacing) {
         return new Landscape(side * side, (a, b) -> {
             int across = b % side - a % side;
             int down = b / side - a / side;
@@ -40,13 +40,13 @@ public final class Landscape {
     }
 
     /** Two sites: {@code within} is the round trip inside either, {@code between} what is added from one to the other. */
-    public static Landscape split(int places, Duration within, Duration between) {
+    static Landscape split(int places, Duration within, Duration between) {
         int border = places / 2;
         return new Landscape(places, (a, b) -> within.toNanos() + (a <= border && b > border ? between.toNanos() : 0));
     }
 
     /** The first is as far from all others as a diameter, so it stands above them; they are on a circle. */
-    public static Landscape circle(int places, Duration radius) {
+    static Landscape circle(int places, Duration radius) {
         return new Landscape(places, (a, b) -> {
             // A chord of the angle between both, in a circle that leaves the first one's place empty.
             double chord = a == 0 ? 2 : 2 * StrictMath.sin(StrictMath.PI * (b - a) / places);
@@ -55,24 +55,24 @@ public final class Landscape {
     }
 
     /** Normally distributed, each pair for itself: fits into no space. */
-    public static Landscape random(int places, Duration mean, Duration deviation, long seed) {
+    static Landscape random(int places, Duration mean, Duration deviation, long seed) {
         Prng prng = new Prng(seed);
         return new Landscape(
                 places, (a, b) -> Math.max(1, mean.toNanos() + (long) (normal(prng) * deviation.toNanos())));
     }
 
     /** Four places that are equally far from the next, as the corners of a square. */
-    public static Landscape square(Duration side) {
+    static Landscape square(Duration side) {
         return new Landscape(4, (a, b) -> (long) (side.toNanos() * ((b - a) % 2 == 0 ? Math.sqrt(2) : 1)));
     }
 
     /** How many places it has. */
-    public int places() {
+    int places() {
         return nanos.length;
     }
 
     /** The true round trip between two places: nanoseconds, 0 to itself. */
-    public long nanos(int a, int b) {
+    long nanos(int a, int b) {
         return nanos[a][b];
     }
 

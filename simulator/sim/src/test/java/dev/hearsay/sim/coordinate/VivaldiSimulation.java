@@ -1,13 +1,14 @@
-package dev.hearsay.bench.coordinate;
+package dev.hearsay.sim.coordinate;
 
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.coordinate.Coordinate;
 import dev.hearsay.core.coordinate.Vivaldi;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** A node on each place of a landscape; all find their coordinates by measuring one another at random. Not thread-safe. */
-public final class VivaldiSimulation {
+final class VivaldiSimulation {
     private final Landscape landscape;
     private final Prng prng;
     private final List<Vivaldi> nodes = new ArrayList<>();
@@ -17,7 +18,7 @@ public final class VivaldiSimulation {
      *
      * @param starts one for each place of the landscape, all of as many dimensions
      */
-    public VivaldiSimulation(Landscape landscape, long seed, List<Coordinate> starts) {
+    VivaldiSimulation(Landscape landscape, long seed, List<Coordinate> starts) {
         this.landscape = landscape;
         this.prng = new Prng(seed);
         for (int i = 0; i < landscape.places(); i++) {
@@ -26,17 +27,13 @@ public final class VivaldiSimulation {
     }
 
     /** Nodes that all begin at the origin of a space of so many dimensions. */
-    public static VivaldiSimulation atOrigin(Landscape landscape, int dimensions, long seed) {
+    static VivaldiSimulation atOrigin(Landscape landscape, int dimensions, long seed) {
         Coordinate origin = Coordinate.of(new double[dimensions], Coordinate.MAX_ERROR, 0, Coordinate.MIN_HEIGHT);
-        List<Coordinate> starts = new ArrayList<>();
-        for (int i = 0; i < landscape.places(); i++) {
-            starts.add(origin);
-        }
-        return new VivaldiSimulation(landscape, seed, starts);
+        return new VivaldiSimulation(landscape, seed, Collections.nCopies(landscape.places(), origin));
     }
 
     /** So often, each node in turn measures one at random; one that would measure itself does nothing in that round. */
-    public VivaldiSimulation run(int rounds) {
+    VivaldiSimulation run(int rounds) {
         for (int round = 0; round < rounds; round++) {
             for (int i = 0; i < nodes.size(); i++) {
                 int other = prng.below(nodes.size());
@@ -49,12 +46,12 @@ public final class VivaldiSimulation {
     }
 
     /** Where the node on that place believes it is. */
-    public Coordinate at(int place) {
+    Coordinate at(int place) {
         return nodes.get(place).own();
     }
 
     /** How far the middle of the box around all nodes is from the origin: seconds. Gravity makes it smaller. */
-    public double drift() {
+    double drift() {
         double squares = 0;
         for (int dimension = 0; dimension < at(0).dimensions(); dimension++) {
             double least = at(0).at(dimension);
@@ -69,7 +66,7 @@ public final class VivaldiSimulation {
     }
 
     /** How far the estimates are from the truth, over all pairs. */
-    public Accuracy accuracy() {
+    Accuracy accuracy() {
         double sum = 0;
         double worst = 0;
         int pairs = 0;
@@ -91,5 +88,5 @@ public final class VivaldiSimulation {
      * @param average over all pairs; 0.01 is one percent
      * @param worst of all pairs
      */
-    public record Accuracy(double average, double worst) {}
+    record Accuracy(double average, double worst) {}
 }

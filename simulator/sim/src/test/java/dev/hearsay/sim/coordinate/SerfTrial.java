@@ -1,13 +1,13 @@
-package dev.hearsay.bench.coordinate;
+package dev.hearsay.sim.coordinate;
 
-import dev.hearsay.bench.coordinate.VivaldiSimulation.Accuracy;
+import dev.hearsay.sim.coordinate.VivaldiSimulation.Accuracy;
 import java.time.Duration;
 
 /**
  * The accuracy tests of Serf's coordinates, with the errors it allows itself. Serf's are those of one seed; over many seeds
  * its algorithm does a little worse on the circle and better elsewhere, in whatever language it is written.
  */
-public enum SerfTrial {
+enum SerfTrial {
     /** Ten nodes on a line, 10 ms apart. */
     LINE(10, 8, 0.0031, 0.0130),
     /** Twenty-five nodes on a square grid, 10 ms apart. */
@@ -20,7 +20,7 @@ public enum SerfTrial {
     RANDOM(25, 8, 0.075, 0.33);
 
     /** How often each node measures another in a trial. */
-    public static final int ROUNDS = 1_000;
+    private static final int ROUNDS = 1_000;
 
     private final int nodes;
     private final int dimensions;
@@ -35,17 +35,17 @@ public enum SerfTrial {
     }
 
     /** The nodes after {@value #ROUNDS} rounds. */
-    public VivaldiSimulation run(long seed) {
+    VivaldiSimulation run(long seed) {
         return VivaldiSimulation.atOrigin(landscape(seed), dimensions, seed).run(ROUNDS);
     }
 
     /** How many nodes take part. */
-    public int nodes() {
+    int nodes() {
         return nodes;
     }
 
     /** The errors above which Serf's own test fails. */
-    public Accuracy published() {
+    Accuracy published() {
         return new Accuracy(average, worst);
     }
 

@@ -1,4 +1,4 @@
-package dev.hearsay.bench.lifeguard;
+package dev.hearsay.bench;
 
 import dev.hearsay.core.Config;
 import dev.hearsay.core.Event;
@@ -41,7 +41,7 @@ public final class GcStorm {
      * @param suspicions told, by one observer each
      * @param failures told, by one observer each: all false
      */
-    public record Result(int pauses, int suspicions, int failures) {}
+    record Result(int pauses, int suspicions, int failures) {}
 
     private GcStorm(int members, Config config, long seed) {
         sim = Simulation.of(members).seed(seed).config(config).unchecked().start();
@@ -82,7 +82,7 @@ public final class GcStorm {
     }
 
     /** Runs a storm. */
-    public static Result run(int members, Config config, long seed, int minutes) {
+    static Result run(int members, Config config, long seed, int minutes) {
         return new GcStorm(members, config, seed).run(Duration.ofMinutes(minutes));
     }
 
