@@ -88,19 +88,7 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-example-embedded</artifactId>
-      <version>${project.version}</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-example-alertmanager-peer</artifactId>
-      <version>${project.version}</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-example-rolling-deploy</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>
     </dependency>
