@@ -7,6 +7,7 @@ import dev.hearsay.experiment.fuzz.SimulatorRunner;
 import dev.hearsay.experiment.fuzz.SurvivableRunner;
 import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.experiment.scenario.ScenarioFile;
+import dev.hearsay.experiment.survivable.SwitchedOff;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -75,7 +76,7 @@ sealed interface Trial {
         }
 
         public static String simulate(long seed, long place) {
-            return new SurvivableRunner()
+            return new SurvivableRunner(SwitchedOff.listed())
                     .run(seed, place)
                     .failure()
                     .map(Failure::message)

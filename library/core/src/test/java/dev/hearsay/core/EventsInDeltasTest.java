@@ -51,7 +51,8 @@ class EventsInDeltasTest {
         Node node = start(true);
         List<Message.UserEvent> events =
                 hasEvents ? List.of(new Message.UserEvent(1, "other", Bytes.EMPTY, false)) : List.of();
-        PushPull content = new PushPull(false, List.of(), new SerfState(1, List.of(), List.of(), 2, 1, events));
+        PushPull content =
+                new PushPull(false, List.of(), new SerfState(1, List.of(), List.of(), 2, 1, events, Bytes.EMPTY));
 
         node.onStreamRequest(Node.ACCEPTED_STREAMS + 1, new Delta(Bytes.of((byte) 1), content), 0, out);
 

@@ -319,7 +319,7 @@ final class Script {
                 }
             }
         }
-        return times.isEmpty() ? null : new StreamMessage.SerfState(time, times, left, 1, 1, List.of());
+        return times.isEmpty() ? null : new StreamMessage.SerfState(time, times, left, 1, 1, List.of(), Bytes.EMPTY);
     }
 
     /** {@code n2@3=DEAD}, optionally {@code n2@3=DEAD/10.0.0.9} and, last, {@code n2@3=DEAD!1,5,2,0,0,0}. */

@@ -115,7 +115,9 @@ final class SerfScript {
         List<Message.UserEvent> events =
                 w.subList(3, w.size()).stream().map(SerfScript::event).toList();
         return new StreamMessage.PushPull(
-                true, List.of(member), new StreamMessage.SerfState(1, List.of(), List.of(), number(w, 2), 1, events));
+                true,
+                List.of(member),
+                new StreamMessage.SerfState(1, List.of(), List.of(), number(w, 2), 1, events, Bytes.EMPTY));
     }
 
     private static Message.UserEvent event(String text) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
+import dev.hearsay.core.Delegate;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Identity;
 import dev.hearsay.core.Load;
@@ -15,7 +16,9 @@ import dev.hearsay.core.Outbox;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Timer;
 import dev.hearsay.core.Versions;
+import dev.hearsay.core.membership.Admission;
 import dev.hearsay.core.membership.DenseMemberTable;
+import dev.hearsay.core.membership.Peers;
 import dev.hearsay.wire.MemberlistSizes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -35,7 +38,10 @@ class WakeUpsTest {
             Config.lan(),
             new DenseMemberTable(1),
             new MemberlistSizes(),
-            1);
+            1,
+            Peers.PLAIN,
+            Admission.ANYBODY,
+            Delegate.SERF);
     private final TimerQueue timers = new TimerQueue(node::isStale, new ProbePhase(PHASE, SECOND));
     private GcTime.Total collected = new GcTime.Total(0, 0);
     private final LoadMeter meter = new LoadMeter(() -> collected, 0);

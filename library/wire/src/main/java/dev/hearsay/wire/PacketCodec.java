@@ -93,28 +93,17 @@ public final class PacketCodec {
         config = configs.get();
         int missing = checksum ? 0 : ChecksumHeader.SIZE;
         byte[] packet = new byte[sizes.of(message) + config.packetOverhead() - missing];
-        int length = wrap(message, checksum, packet, 0);
+        int length = wrap(message, checksum, packet);
         return length == packet.length ? packet : Arrays.copyOf(packet, length);
-    }
-
-    /**
-     * Writes the packet into the target, beginning at the offset, and allocates nothing that lasts.
-     *
-     * @return the number of bytes written, at most {@code sizes.of(message) + sizes.packetOverhead()}
-     * @throws ArrayIndexOutOfBoundsException if the target is too small
-     */
-    public int encode(Message message, byte[] target, int offset) {
-        config = configs.get();
-        return wrap(message, ChecksumHeader.isSentWith(message), target, offset);
     }
 
     /**
      * Writes all layers into one array. It reserves their headers from the outside in, and fills them from the inside
      * out.
      */
-    private int wrap(Message message, boolean checksum, byte[] target, int offset) {
+    private int wrap(Message message, boolean checksum, byte[] target) {
         Keyring keyring = config.encrypting();
-        int encrypted = LabelHeader.write(config, target, offset);
+        int encrypted = LabelHeader.write(config, target, 0);
         int sealed = encrypted + (keyring == null ? 0 : Encryption.HEAD);
         int content = sealed + (checksum ? ChecksumHeader.SIZE : 0);
         RawWriter out = new RawWriter(target, content);
@@ -129,7 +118,7 @@ public final class PacketCodec {
         if (keyring != null) {
             end = encryption.encrypt(keyring, target, encrypted, end, 0, config.labelBytes());
         }
-        return end - offset;
+        return end;
     }
 
     private static void writeParts(Message message, RawWriter out, int depth) {

@@ -90,20 +90,25 @@ class EveryKindTest {
     @ValueSource(ints = {0, 15, 16, 255, 256, 0xFFFF, 0x10000})
     void a_list_on_either_side_of_a_step_in_its_header_has_the_size_foretold(int length) throws WireException {
         StreamMessage.SerfState intents = new StreamMessage.SerfState(
-                0, Collections.nCopies(length, new StreamMessage.StatusTime("a", 1)), List.of(), 0, 0, List.of());
+                0,
+                Collections.nCopies(length, new StreamMessage.StatusTime("a", 1)),
+                List.of(),
+                0,
+                0,
+                List.of(),
+                Bytes.EMPTY);
         StreamMessage message = new StreamMessage.PushPull(false, List.of(), intents);
         byte[] bytes = StreamCodec.encode(message, new MemberlistSizes().of(message), 0);
         assertEquals(message, GoldenStreamTest.decode(bytes, new DropCounters()));
     }
 
     private static void check(Message message) throws WireException {
-        // Larger than needed: the size must come from the writing, not from the array.
-        byte[] target = new byte[new MemberlistSizes().of(message) + 20];
         PacketCodec codec = new PacketCodec(new DropCounters());
-        int written = codec.encode(message, target, 0);
-        int checksum = target[0] == Kind.CHECKSUM ? new MemberlistSizes().packetOverhead() : 0;
-        assertEquals(new MemberlistSizes().of(message), written - checksum);
-        assertEquals(message, codec.decode(target, 0, written));
+        // A size foretold too small throws, and one too large leaves the packet shorter.
+        byte[] packet = codec.encode(message);
+        int checksum = packet[0] == Kind.CHECKSUM ? new MemberlistSizes().packetOverhead() : 0;
+        assertEquals(new MemberlistSizes().of(message), packet.length - checksum);
+        assertEquals(message, codec.decode(packet, 0, packet.length));
     }
 
     private static Stream<Class<?>> kinds(Class<?> type) {

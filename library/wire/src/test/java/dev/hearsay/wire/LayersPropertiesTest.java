@@ -1,6 +1,5 @@
 package dev.hearsay.wire;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -35,25 +34,21 @@ class LayersPropertiesTest {
             @ForAll("configs") WireConfig config, @ForAll("messages") Message message) {
         MemberlistSizes sizes = new MemberlistSizes(() -> config);
         int most = sizes.of(message) + sizes.packetOverhead();
-        byte[] target = new byte[3 + most];
-        int written = new PacketCodec(() -> config, drops).encode(message, target, 3);
+        int written = new PacketCodec(() -> config, drops).encode(message).length;
         assertTrue(written <= most);
         int sealed = new PacketCodec(() -> config, drops).encode(message, true).length;
         assertTrue(config.compress() ? sealed <= most : sealed == most, sealed + " of " + most);
     }
 
     @Property(tries = 200)
-    void a_packet_written_into_a_larger_buffer_leaves_the_rest_alone(
+    void a_packet_is_read_from_the_middle_of_a_larger_buffer(
             @ForAll("configs") WireConfig config, @ForAll("messages") Message message) throws WireException {
-        MemberlistSizes sizes = new MemberlistSizes(() -> config);
-        byte[] target = new byte[sizes.of(message) + sizes.packetOverhead() + 10];
-        Arrays.fill(target, (byte) 0x55);
         PacketCodec codec = new PacketCodec(() -> config, drops);
-        int written = codec.encode(message, target, 5);
-        byte[] mark = {0x55, 0x55, 0x55, 0x55, 0x55};
-        assertArrayEquals(mark, Arrays.copyOf(target, 5));
-        assertArrayEquals(mark, Arrays.copyOfRange(target, target.length - 5, target.length));
-        assertEquals(message, codec.decode(target, 5, written));
+        byte[] packet = codec.encode(message);
+        byte[] larger = new byte[packet.length + 10];
+        Arrays.fill(larger, (byte) 0x55);
+        System.arraycopy(packet, 0, larger, 5, packet.length);
+        assertEquals(message, codec.decode(larger, 5, packet.length));
     }
 
     @Property(tries = 300)

@@ -181,7 +181,8 @@ final class Samples {
                         .toList());
         Arbitrary<List<String>> left =
                 names().list().ofMaxSize(40).map(list -> list.stream().sorted().toList());
-        return Combinators.combine(times(), statusTimes, left, times(), times(), remembered())
+        return Combinators.combine(
+                        times(), statusTimes, left, times(), times(), remembered(), Arbitraries.just(Bytes.EMPTY))
                 .as(SerfState::new);
     }
 

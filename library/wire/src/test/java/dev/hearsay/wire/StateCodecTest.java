@@ -124,7 +124,7 @@ class StateCodecTest {
     void a_chunk_is_entries_and_whether_there_are_more() throws WireException {
         golden(
                 "07" + "01" + "09" + SETTLED_HEX + "02" + FULL_HEX + MAP_HEX,
-                new StateFrame.Chunk(List.of(FULL, MAP), true, 9, SETTLED));
+                new StateFrame.Chunk(List.of(FULL, MAP), true, 9, SETTLED, false));
     }
 
     @Test

@@ -100,14 +100,21 @@ class StreamDecoderTest {
             out.writePayload(content);
         });
         assertEquals(
-                new SerfState(9, List.of(new StatusTime("a", 1)), List.of("x", "y"), 0, 0, List.of()), state.upper());
+                new SerfState(9, List.of(new StatusTime("a", 1)), List.of("x", "y"), 0, 0, List.of(), Bytes.EMPTY),
+                state.upper());
         assertEquals("BAD_RECORD=5", drops.toString());
     }
 
     @Test
     void names_in_serf_s_state_are_written_in_order_so_that_equal_states_are_equal_bytes() throws WireException {
         SerfState state = new SerfState(
-                1, List.of(new StatusTime("b", 1), new StatusTime("a", 2)), List.of("y", "x"), 1, 1, List.of());
+                1,
+                List.of(new StatusTime("b", 1), new StatusTime("a", 2)),
+                List.of("y", "x"),
+                1,
+                1,
+                List.of(),
+                Bytes.EMPTY);
         byte[] bytes = StreamCodec.encode(new PushPull(true, List.of(), state));
         SerfState read = (SerfState) ((PushPull) GoldenStreamTest.decode(bytes, drops)).upper();
         assertEquals(List.of(new StatusTime("a", 2), new StatusTime("b", 1)), read.statusTimes());

@@ -91,32 +91,6 @@ public final class Theory {
     }
 
     /**
-     * Share of the members that a rumor with feedback and coin never reaches when each useless contact ends one in {@code k} of
-     * those who spread it: the solution below 1 of s = e<sup>-(k+1)(1-s)</sup> (Demers et al. 1987, section 1.4).
-     *
-     * @param k 1 or more
-     */
-    public static double residueOfCoin(int k) {
-        if (k < 1) {
-            throw new IllegalArgumentException("k " + k + " must be 1 or more");
-        }
-        double share = 0;
-        for (double next = 1e-300; next != share; ) {
-            share = next;
-            next = StrictMath.max(share, StrictMath.exp(-(k + 1) * (1 - share)));
-        }
-        return share;
-    }
-
-    /**
-     * Returns the share of the members that a rumor misses if it is pushed {@code traffic} times for each member,
-     * whatever decides when it ends: s = e<sup>-m</sup> (Demers et al. 1987, section 1.4).
-     */
-    public static double residueOfTraffic(double traffic) {
-        return StrictMath.exp(-traffic);
-    }
-
-    /**
      * Protocol periods until a crashed member is first pinged, the one in which it is counted: 1 / (1 - (1 -
      * 1/(n-1))<sup>n-1</sup>), which is e / (e - 1) = 1.58 for many members (SWIM, Das, Gupta and Motivala 2002, section 3.1).
      */

@@ -80,7 +80,7 @@ class RumorTest {
             List<Outcome> all = LongStream.rangeClosed(1, RUNS)
                     .mapToObj(seed -> Rumor.spread(MEMBERS, variant, seed))
                     .toList();
-            double expected = Theory.residueOfTraffic(mean(all, Outcome::traffic));
+            double expected = StrictMath.exp(-mean(all, Outcome::traffic));
             assertEquals(expected, mean(all, Outcome::residue), 0.08 * expected, variant::toString);
         }
     }
@@ -94,8 +94,20 @@ class RumorTest {
                     .mapToDouble(seed -> Rumor.spread(MEMBERS, variant, seed).residue())
                     .average()
                     .orElseThrow();
-            assertEquals(Theory.residueOfCoin(k), residue, 0.25 * Theory.residueOfCoin(k), "k " + k);
+            assertEquals(residueOfCoin(k), residue, 0.25 * residueOfCoin(k), "k " + k);
         }
+        assertEquals(0.20, residueOfCoin(1), 0.005, "the paper's figure");
+        assertEquals(0.06, residueOfCoin(2), 0.001, "the paper's figure");
+    }
+
+    /** The solution below 1 of s = e<sup>-(k+1)(1-s)</sup> (Demers et al. 1987, section 1.4). */
+    private static double residueOfCoin(int k) {
+        double share = 0;
+        for (double next = 1e-300; next != share; ) {
+            share = next;
+            next = StrictMath.max(share, StrictMath.exp(-(k + 1) * (1 - share)));
+        }
+        return share;
     }
 
     @Test

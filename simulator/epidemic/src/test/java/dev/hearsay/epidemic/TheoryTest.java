@@ -74,14 +74,6 @@ class TheoryTest {
         assertEquals(6.288 + 2.788, Theory.pushPullRounds(1_000, 1), 0.001);
     }
 
-    /** Demers et al. 1987, section 1.4. */
-    @Test
-    void a_fifth_misses_the_rumor_at_k_1_and_six_percent_at_k_2() {
-        assertEquals(0.20, Theory.residueOfCoin(1), 0.005);
-        assertEquals(0.06, Theory.residueOfCoin(2), 0.001);
-        assertEquals(0.183, Theory.residueOfTraffic(1.7), 0.001);
-    }
-
     @Test
     void a_crash_is_first_pinged_after_1_58_periods_and_by_all_after_2n_minus_1() {
         assertEquals(1.582, Theory.firstDetectionPeriods(1_000_000), 0.001);
@@ -112,6 +104,5 @@ class TheoryTest {
         assertThrows(IllegalArgumentException.class, () -> Theory.pushCurve(10, 1, 1, 1));
         assertThrows(IllegalArgumentException.class, () -> Theory.pushCurve(10, 1, Double.NaN, 1));
         assertThrows(IllegalArgumentException.class, () -> Theory.pushCurve(10, 1, 0, -1));
-        assertThrows(IllegalArgumentException.class, () -> Theory.residueOfCoin(0));
     }
 }

@@ -53,7 +53,8 @@ class LabScenarioTest {
         assertEquals(150_000_000, scenario.state().roundNanos());
         assertEquals(150_000_000, scenario.config().forwardDelayNanos());
         assertEquals(2_000_000_000L, scenario.state().exchangeNanos());
-        assertEquals(1, scenario.workload().state().orElseThrow().count());
+        var writes = scenario.workload().state().orElseThrow();
+        assertEquals(0, writes.until().minus(writes.start()).dividedBy(writes.every()), "writes after the first");
         LabLink.Parsed swim = LabLink.parse("protocol=swim&interval=300");
         Scenario other = ScenarioFile.read("lab.yaml", LabScenario.of(swim.settings(), swim.actions()));
         assertEquals(300_000_000, other.config().protocolPeriodNanos());

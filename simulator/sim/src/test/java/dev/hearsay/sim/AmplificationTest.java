@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
+import dev.hearsay.core.Delegate;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Identity;
 import dev.hearsay.core.Message;
@@ -14,7 +15,9 @@ import dev.hearsay.core.Outbox;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Timer;
 import dev.hearsay.core.Versions;
+import dev.hearsay.core.membership.Admission;
 import dev.hearsay.core.membership.DenseMemberTable;
+import dev.hearsay.core.membership.Peers;
 import dev.hearsay.wire.DropCounters;
 import dev.hearsay.wire.MemberlistSizes;
 import dev.hearsay.wire.PacketCodec;
@@ -48,7 +51,10 @@ class AmplificationTest {
             Config.lan(),
             new DenseMemberTable(),
             new MemberlistSizes(),
-            7);
+            7,
+            Peers.PLAIN,
+            Admission.ANYBODY,
+            Delegate.SERF);
 
     /** Counts what is sent; what would be sent later is kept. */
     private final class Sink implements Outbox {

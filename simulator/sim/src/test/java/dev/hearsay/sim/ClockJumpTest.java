@@ -7,6 +7,7 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
 import java.time.Duration;
@@ -121,9 +122,17 @@ class ClockJumpTest {
                 long wall =
                         node.core().state().wallMillis(node.localTime(sim.now().toNanos()));
                 assertEquals(7, Views.counter(entries, "counter", 0), node.name());
-                assertEquals(List.of(bytes("new")), List.copyOf(Views.set(entries, "set", 0)), node.name());
+                List<Bytes> elements = Views.collection(entries, StateKind.SET, "set").stream()
+                        .map(entry -> entry.id().key())
+                        .filter(element -> Views.contains(entries, "set", element, 0))
+                        .distinct()
+                        .toList();
+                assertEquals(List.of(bytes("new")), elements, node.name());
                 assertEquals(List.of(bytes("ahead")), List.copyOf(Views.register(entries, "register", 0)), node.name());
-                assertEquals(Map.of(bytes("load"), bytes("ahead")), Views.facts(entries, "n0", wall), node.name());
+                assertEquals(
+                        Map.of(bytes("load"), bytes("ahead")),
+                        Views.facts(entries, "n0", Bytes.EMPTY, wall),
+                        node.name());
             }
             // What it writes from now on gets there at once.
             put(sim, 0, "next", "right");

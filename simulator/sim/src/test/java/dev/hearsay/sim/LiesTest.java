@@ -224,7 +224,7 @@ class LiesTest {
                     sim.adversary().send(ELSEWHERE, node, new Message.LeaveIntent(time, "n4", false), Duration.ZERO);
                     sim.adversary().send(ELSEWHERE, node, new Message.JoinIntent(time, "n3"), Duration.ZERO);
                     List<StatusTime> times = List.of(new StatusTime("n1", time), new StatusTime("n3", time));
-                    SerfState state = new SerfState(time, times, List.of("n2"), time, time, List.of());
+                    SerfState state = new SerfState(time, times, List.of("n2"), time, time, List.of(), Bytes.EMPTY);
                     sim.adversary().ask(node, new PushPull(false, List.of(), state));
                 }
                 sim.run(Duration.ofSeconds(2));

@@ -62,7 +62,8 @@ class PoolTimeTest {
             assertClose(8 * HOUR, Math.abs(state(node).clockOffsetMillis()));
             assertEquals(
                     1,
-                    Views.facts(state(node).entries(), "n0", poolMillis(node)).size());
+                    Views.facts(state(node).entries(), "n0", Bytes.EMPTY, poolMillis(node))
+                            .size());
         }
     }
 

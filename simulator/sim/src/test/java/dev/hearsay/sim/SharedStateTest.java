@@ -18,6 +18,7 @@ import dev.hearsay.core.membership.Peers;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateFrame;
+import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.StateOverrun;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
@@ -327,7 +328,10 @@ class SharedStateTest {
             for (SimNode node : sim.nodes()) {
                 assertEquals(bytes("alone"), get(node, "new"), node.name());
                 assertNull(get(node, "old"), node.name());
-                assertTrue(Views.set(node.core().state().entries(), "set", 0).isEmpty(), node.name());
+                assertFalse(
+                        Views.names(node.core().state().entries(), StateKind.SET, 0)
+                                .contains("set"),
+                        node.name());
             }
         });
     }

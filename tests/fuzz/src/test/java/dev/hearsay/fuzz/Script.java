@@ -187,7 +187,7 @@ final class Script {
             left.add(name());
         }
         StreamMessage.SerfState intents =
-                new StreamMessage.SerfState(of(TIMES), times, left, of(TIMES), of(TIMES), events());
+                new StreamMessage.SerfState(of(TIMES), times, left, of(TIMES), of(TIMES), events(), Bytes.EMPTY);
         return new StreamMessage.PushPull(input.choice(2) == 0, claims, input.choice(4) == 0 ? null : intents);
     }
 

@@ -87,9 +87,11 @@ final class StateChecker {
         // Reading does not throw, whatever there is.
         for (int kind = 0; kind < 8; kind++) {
             for (String name : Views.names(state.entries(), kind, NodeHarness.WALL)) {
-                Views.facts(state.entries(), name, NodeHarness.WALL);
-                Views.map(state.entries(), name, NodeHarness.WALL);
-                Views.set(state.entries(), name, NodeHarness.WALL);
+                Views.facts(state.entries(), name, Bytes.EMPTY, NodeHarness.WALL);
+                for (Entry entry : Views.collection(state.entries(), kind, name)) {
+                    Views.mapValue(state.entries(), name, entry.id().key(), NodeHarness.WALL);
+                    Views.contains(state.entries(), name, entry.id().key(), NodeHarness.WALL);
+                }
                 Views.counter(state.entries(), name, NodeHarness.WALL);
                 Views.register(state.entries(), name, NodeHarness.WALL);
             }

@@ -60,7 +60,7 @@ final class StateScript {
                 Entry after = known();
                 yield new StateFrame.FetchAll(after == null ? null : after.id());
             }
-            case 9, 10 -> new StateFrame.Chunk(entries(), input.choice(2) == 0, number(), settled());
+            case 9, 10 -> new StateFrame.Chunk(entries(), input.choice(2) == 0, number(), settled(), false);
             default ->
                 input.choice(2) == 0 ? new StateFrame.Offer(entries()) : new StateFrame.Relayed(entries(), hashes());
         };

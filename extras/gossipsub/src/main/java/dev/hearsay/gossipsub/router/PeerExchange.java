@@ -21,7 +21,7 @@ final class PeerExchange {
 
     /** Returns other subscribers for a neighbor that finds no room in the mesh. */
     List<Rpc.PeerInfo> suggest(Link to) {
-        if (!context.config.peerExchange || !to.peer.isWellBehaved()) {
+        if (!to.peer.isWellBehaved()) {
             return List.of();
         }
         if (to.peer.offers >= Limits.MAX_OFFERS) {

@@ -19,7 +19,6 @@ public final class RouterConfig {
     final long heartbeatNanos;
     final long seenNanos;
     final boolean seed;
-    final boolean peerExchange;
     final boolean floodPublish;
     final Scoring scoring;
     final Footprint bounds;
@@ -39,7 +38,6 @@ public final class RouterConfig {
         seenNanos = builder.seenNanos;
         // However short the heartbeat, a message stays available for two seconds after its last announcement.
         cacheHeartbeats = gossipHeartbeats + (int) Math.max(2, 2 * Context.SECOND / heartbeatNanos);
-        peerExchange = seed || builder.peerExchange;
         floodPublish = builder.floodPublish;
         scoring = builder.scoring;
         bounds = builder.bounds;
@@ -87,7 +85,6 @@ public final class RouterConfig {
         private long heartbeatNanos = Context.SECOND;
         private long seenNanos = 120 * Context.SECOND;
         private boolean seed;
-        private boolean peerExchange = true;
         private boolean floodPublish = true;
         private Scoring scoring = Scoring.defaults();
         private Footprint bounds = Footprint.DEFAULT_BOUNDS;
@@ -150,12 +147,6 @@ public final class RouterConfig {
         /** Makes the router a seed, which keeps no mesh and introduces the subscribers of any topic to each other. */
         public Builder seed(boolean on) {
             seed = on;
-            return this;
-        }
-
-        /** Sets whether a neighbor that finds no room in a mesh is told of other peers. */
-        public Builder peerExchange(boolean on) {
-            peerExchange = on;
             return this;
         }
 

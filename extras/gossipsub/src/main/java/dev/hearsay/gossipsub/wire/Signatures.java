@@ -39,12 +39,10 @@ public final class Signatures {
         return RpcCodec.size(keyed) <= maxBytes ? keyed : signed;
     }
 
-    /** Returns whether a message has an author and a sequence number, and that author's signature. Never throws. */
-    public static boolean verify(Rpc.Message message) {
-        return verify(message, new KeyCache());
-    }
-
-    /** Does the same, and decodes the author's key only if it is not among these. */
+    /**
+     * Returns whether a message has an author and a sequence number, and that author's signature. Never throws. It
+     * decodes the author's key only if that is not among the keys.
+     */
     public static boolean verify(Rpc.Message message, KeyCache keys) {
         Bytes from = message.from();
         Bytes seqno = message.seqno();

@@ -31,7 +31,7 @@ class SignaturesTest {
     @Test
     void aSignatureCoversEveryField() {
         Bytes other = Bytes.of("12345678");
-        assertTrue(Signatures.verify(good));
+        assertTrue(Signatures.verify(good, new KeyCache()));
         for (Rpc.Message changed : List.of(
                 new Rpc.Message("u", good.data(), good.from(), good.seqno(), good.signature(), null),
                 new Rpc.Message("t", other, good.from(), good.seqno(), good.signature(), null),
@@ -41,7 +41,7 @@ class SignaturesTest {
                 new Rpc.Message("t", good.data(), good.from(), good.seqno(), null, null),
                 new Rpc.Message("t", good.data(), null, good.seqno(), good.signature(), null),
                 new Rpc.Message("t", good.data(), good.from(), null, good.signature(), null))) {
-            assertFalse(Signatures.verify(changed), changed::toString);
+            assertFalse(Signatures.verify(changed, new KeyCache()), changed::toString);
         }
     }
 
@@ -56,8 +56,9 @@ class SignaturesTest {
     @Test
     void theKeyFieldMustBeTheAuthors() {
         Bytes forged = Bytes.of(mallory.sign(Signatures.signed(good)));
-        assertTrue(Signatures.verify(with(good, good.signature(), PublicKey.inlinedIn(alice.peerId()))));
-        assertFalse(Signatures.verify(with(good, forged, PublicKey.inlinedIn(mallory.peerId()))));
+        assertTrue(
+                Signatures.verify(with(good, good.signature(), PublicKey.inlinedIn(alice.peerId())), new KeyCache()));
+        assertFalse(Signatures.verify(with(good, forged, PublicKey.inlinedIn(mallory.peerId())), new KeyCache()));
     }
 
     @Test
@@ -100,11 +101,12 @@ class SignaturesTest {
         signer.update(Signatures.signed(bare));
         byte[] signature = signer.sign();
 
-        assertTrue(Signatures.verify(with(bare, Bytes.of(signature), key)));
-        assertFalse(Signatures.verify(with(bare, Bytes.of(signature), null)));
-        assertFalse(Signatures.verify(with(bare, Bytes.of(HexFormat.of().parseHex("3006020100020100")), key)));
+        assertTrue(Signatures.verify(with(bare, Bytes.of(signature), key), new KeyCache()));
+        assertFalse(Signatures.verify(with(bare, Bytes.of(signature), null), new KeyCache()));
+        assertFalse(Signatures.verify(
+                with(bare, Bytes.of(HexFormat.of().parseHex("3006020100020100")), key), new KeyCache()));
         signature[signature.length - 1] ^= 1;
-        assertFalse(Signatures.verify(with(bare, Bytes.of(signature), key)));
+        assertFalse(Signatures.verify(with(bare, Bytes.of(signature), key), new KeyCache()));
     }
 
     @Test

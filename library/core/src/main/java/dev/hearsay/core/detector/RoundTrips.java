@@ -18,9 +18,6 @@ import dev.hearsay.core.membership.Member;
  * probe timeout, as is everybody whose last ping stayed unanswered.
  */
 final class RoundTrips {
-    /** Most members measured at the same time. */
-    static final int MAX_MEASURED = HashCache.MAX_RECORDS;
-
     /** Times are kept in 16 bits of 100 µs: up to 6.5 s. */
     private static final long UNIT_NANOS = 100_000;
 

@@ -19,11 +19,6 @@ public final class HybridClock {
     private long last;
     private int steps;
 
-    /** Creates a clock that allows the default skew. */
-    public HybridClock() {
-        this(StateConfig.DEFAULTS.skewNanos());
-    }
-
     /** Creates a clock whose stamps may run ahead of the wall time by {@code skewNanos}. */
     public HybridClock(long skewNanos) {
         this.skewMillis = Math.max(WallTime.STEP_MILLIS, skewNanos / 1_000_000);

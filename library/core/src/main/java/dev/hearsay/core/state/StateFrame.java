@@ -104,12 +104,7 @@ public sealed interface StateFrame {
      * @param settled see {@link Summary}
      * @param packed whether each entry leaves out what it shares with the one before. Only a {@link Want} can allow that
      */
-    record Chunk(List<Entry> entries, boolean more, int total, Settled settled, boolean packed) implements StateFrame {
-        /** Creates a chunk that is not packed. */
-        public Chunk(List<Entry> entries, boolean more, int total, Settled settled) {
-            this(entries, more, total, settled, false);
-        }
-    }
+    record Chunk(List<Entry> entries, boolean more, int total, Settled settled, boolean packed) implements StateFrame {}
 
     /**
      * Entries that the other side lacks, over a stream. The answer is an empty {@link Chunk}.

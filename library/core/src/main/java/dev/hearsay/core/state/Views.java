@@ -19,15 +19,10 @@ import org.jspecify.annotations.Nullable;
 public final class Views {
     private Views() {}
 
-    /** Returns a member's facts by key. {@link FactVisibility} decides which count. */
-    public static SortedMap<Bytes, Bytes> facts(NavigableMap<EntryId, Entry> entries, String member, long wallMillis) {
-        return facts(entries, member, Bytes.EMPTY, wallMillis);
-    }
-
-    /** Returns a member's facts whose keys have that prefix, without visiting the others. */
+    /** Returns a member's facts whose keys have that prefix, without visiting the others. {@link FactVisibility} decides which count. */
     public static SortedMap<Bytes, Bytes> facts(
             NavigableMap<EntryId, Entry> entries, String member, Bytes prefix, long wallMillis) {
-        SortedMap<Bytes, Bytes> facts = sorted();
+        SortedMap<Bytes, Bytes> facts = new TreeMap<>(EntryId::compare);
         Entry boot = entries.get(EntryId.first(StateKind.FACT, member));
         EntryId first = EntryId.first(StateKind.FACT, member, prefix);
         for (Entry entry :
@@ -98,28 +93,6 @@ public final class Views {
         return entry != null && entry.holds(wallMillis) ? entry.value() : null;
     }
 
-    /** Returns the keys and values of a map. */
-    public static SortedMap<Bytes, Bytes> map(NavigableMap<EntryId, Entry> entries, String map, long wallMillis) {
-        SortedMap<Bytes, Bytes> values = sorted();
-        for (Entry entry : collection(entries, StateKind.MAP, map)) {
-            if (entry.holds(wallMillis)) {
-                values.put(entry.id().key(), entry.value());
-            }
-        }
-        return values;
-    }
-
-    /** Returns the elements of a set. */
-    public static SortedSet<Bytes> set(NavigableMap<EntryId, Entry> entries, String set, long wallMillis) {
-        SortedSet<Bytes> elements = new TreeSet<>(EntryId::compare);
-        for (Entry entry : collection(entries, StateKind.SET, set)) {
-            if (entry.holds(wallMillis)) {
-                elements.add(entry.id().key());
-            }
-        }
-        return elements;
-    }
-
     /** Returns whether an element is in a set. */
     public static boolean contains(NavigableMap<EntryId, Entry> entries, String set, Bytes element, long wallMillis) {
         for (Entry entry : key(entries, StateKind.SET, set, element)) {
@@ -183,9 +156,5 @@ public final class Views {
     public static Collection<Entry> key(NavigableMap<EntryId, Entry> entries, int kind, String name, Bytes key) {
         return entries.subMap(EntryId.first(kind, name, key), true, EntryId.last(kind, name, key), true)
                 .values();
-    }
-
-    private static SortedMap<Bytes, Bytes> sorted() {
-        return new TreeMap<>(EntryId::compare);
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
+import dev.hearsay.core.HashCache;
 import dev.hearsay.core.Versions;
 import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.Member;
@@ -82,7 +83,7 @@ class RoundTripsTest {
     void theTableGrowsWithThoseMeasuredUpToItsBound() {
         RoundTrips roundTrips = new RoundTrips(Config.lan());
         // A few share all bits of their hashes, and so one place.
-        int members = 4 * RoundTrips.MAX_MEASURED;
+        int members = 4 * HashCache.MAX_RECORDS;
         int known = 0;
         for (int i = 0; i < members; i++) {
             roundTrips.answered(member(i), UNIT);
@@ -91,7 +92,7 @@ class RoundTripsTest {
         for (int i = 0; i < members; i++) {
             known += roundTrips.timeout(member(i)) < 500 * UNIT ? 1 : 0;
         }
-        assertTrue(known > RoundTrips.MAX_MEASURED / 2 && known <= RoundTrips.MAX_MEASURED + 8, "known: " + known);
+        assertTrue(known > HashCache.MAX_RECORDS / 2 && known <= HashCache.MAX_RECORDS + 8, "known: " + known);
     }
 
     private static Member member(int i) {

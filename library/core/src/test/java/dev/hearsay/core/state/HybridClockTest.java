@@ -15,7 +15,7 @@ class HybridClockTest {
     @Property(tries = 300)
     void a_stamp_is_later_than_all_given_and_heard_and_close_to_the_latest_wall_clock_there_is(@ForAll long seed) {
         Random random = new Random(seed);
-        HybridClock clock = new HybridClock();
+        HybridClock clock = new HybridClock(StateConfig.DEFAULTS.skewNanos());
         long now = random.nextInt(1000) * MILLI;
         clock.set(Replica.DAY, now);
         long latest = 0;
@@ -47,7 +47,7 @@ class HybridClockTest {
 
     @Test
     void within_a_millisecond_a_counter_counts_and_used_up_it_runs_into_the_next() {
-        HybridClock clock = new HybridClock();
+        HybridClock clock = new HybridClock(StateConfig.DEFAULTS.skewNanos());
         clock.set(Replica.DAY, 0);
         long first = clock.next(0);
         assertEquals(HybridClock.at(Replica.DAY), first);
@@ -65,7 +65,7 @@ class HybridClockTest {
 
     @Test
     void stamps_fall_with_the_wall_clock_only_beyond_the_skew() {
-        HybridClock clock = new HybridClock();
+        HybridClock clock = new HybridClock(StateConfig.DEFAULTS.skewNanos());
         clock.set(Replica.DAY, 0);
         long before = clock.next(0);
 
@@ -78,7 +78,7 @@ class HybridClockTest {
 
     @Test
     void a_stamp_beyond_the_skew_does_not_advance_the_clock() {
-        HybridClock clock = new HybridClock();
+        HybridClock clock = new HybridClock(StateConfig.DEFAULTS.skewNanos());
         clock.set(Replica.DAY, 0);
 
         clock.witness(HybridClock.at(Replica.DAY + 60_001), 0);

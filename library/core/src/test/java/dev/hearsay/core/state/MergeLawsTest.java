@@ -152,9 +152,14 @@ class MergeLawsTest {
             views.add(Views.names(replica.table.entries(), kind, wall));
         }
         for (String name : List.of("a", "ab", "b")) {
-            views.add(Views.facts(replica.table.entries(), name, wall));
-            views.add(Views.map(replica.table.entries(), name, wall));
-            views.add(Views.set(replica.table.entries(), name, wall));
+            views.add(Views.facts(replica.table.entries(), name, Bytes.EMPTY, wall));
+            for (int kind : List.of(StateKind.MAP, StateKind.SET)) {
+                for (Entry entry : Views.collection(replica.table.entries(), kind, name)) {
+                    Bytes key = entry.id().key();
+                    views.add(Views.mapValue(replica.table.entries(), name, key, wall));
+                    views.add(Views.contains(replica.table.entries(), name, key, wall));
+                }
+            }
             views.add(Views.counter(replica.table.entries(), name, wall));
             views.add(Views.register(replica.table.entries(), name, wall));
             views.add(Views.contains(replica.table.entries(), name, Bytes.EMPTY, wall));

@@ -22,8 +22,8 @@ public final class Replica {
     /** A day in 2026, in milliseconds since 1970. */
     public static final long DAY = 1_780_000_000_000L;
 
-    final StateTable table = new StateTable(1);
-    final HybridClock clock = new HybridClock();
+    final StateTable table = new StateTable(1, (_, _) -> {});
+    final HybridClock clock = new HybridClock(StateConfig.DEFAULTS.skewNanos());
     final Counters counters = new Counters();
     final Quarantine quarantine = new Quarantine();
     final Merging merging;

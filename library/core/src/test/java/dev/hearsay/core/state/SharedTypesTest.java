@@ -101,7 +101,6 @@ class SharedTypesTest {
                             expected.put(key, put.value());
                         }
                     });
-                    assertEquals(expected, Views.map(replica.table.entries(), "m", wall(replica)));
                     for (int i = 0; i < 3; i++) {
                         Bytes key = Replica.bytes("e" + i);
                         assertEquals(
@@ -128,7 +127,6 @@ class SharedTypesTest {
                             expected.add(add.element());
                         }
                     }
-                    assertEquals(expected, Views.set(replica.table.entries(), "s", wall(replica)));
                     for (int i = 0; i < 3; i++) {
                         Bytes element = Replica.bytes("e" + i);
                         assertEquals(

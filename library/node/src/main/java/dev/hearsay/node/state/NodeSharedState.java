@@ -610,10 +610,6 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
         return liveFacts;
     }
 
-    StateLog log() {
-        return stateLog;
-    }
-
     public synchronized StateWriter writer() {
         if (writer == null) {
             writer = new StateWriter(context, store, pace);

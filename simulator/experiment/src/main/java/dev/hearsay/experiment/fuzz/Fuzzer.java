@@ -65,11 +65,6 @@ public final class Fuzzer {
      */
     public record Plan(
             long seed, long runs, Duration time, int members, int threads, boolean keepGoing, List<String> workloads) {
-        /** Plans scenarios of the bare protocol. */
-        public Plan(long seed, long runs, Duration time, int members, int threads, boolean keepGoing) {
-            this(seed, runs, time, members, threads, keepGoing, List.of(RandomScenario.PROTOCOL));
-        }
-
         /** Checks the ranges. */
         public Plan {
             if (workloads.isEmpty() || !RandomScenario.workloads().containsAll(workloads)) {
@@ -114,22 +109,13 @@ public final class Fuzzer {
      */
     public record Result(State state, List<Finding> findings) {}
 
-    /** Scenarios are run by that. */
-    public Fuzzer(Runner runner, Plan plan) {
-        this(runner, plan, finding -> {});
-    }
-
     /**
-     * Also tells each finding of the result as soon as all earlier scenarios have ended.
+     * Creates a fuzzer, which tells each finding of the result as soon as all earlier scenarios have ended.
      *
+     * @param first the place of the first run, from 0
      * @param found is called in order, one call at a time, in the fuzzer's threads; the others wait for it. An {@link
      *     UncheckedIOException} from it ends {@link #run}
      */
-    public Fuzzer(Runner runner, Plan plan, Consumer<Finding> found) {
-        this(new Runners(runner, null), plan, 0, found);
-    }
-
-    /** Also chooses the kinds of runs, and the place of the first one, from 0. */
     public Fuzzer(Runners runners, Plan plan, long first, Consumer<Finding> found) {
         this.found = found;
         this.runners = runners;

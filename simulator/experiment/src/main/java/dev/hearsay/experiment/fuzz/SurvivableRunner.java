@@ -7,11 +7,6 @@ import dev.hearsay.experiment.survivable.SwitchedOff;
 public final class SurvivableRunner {
     private final SwitchedOff off;
 
-    /** Leaves out the cases that are listed as switched off. */
-    public SurvivableRunner() {
-        this(SwitchedOff.listed());
-    }
-
     /** Leaves out these cases. */
     public SurvivableRunner(SwitchedOff off) {
         this.off = off;

@@ -23,12 +23,7 @@ public record Workload(Optional<Load> events, Optional<Load> state) {
      * @param bytes of payload
      * @param keys among how many keys writes are spread; ignored for events
      */
-    public record Load(MemberSelector from, Duration every, Duration start, Duration until, int bytes, int keys) {
-        /** Returns how many there are. */
-        public long count() {
-            return until.minus(start).dividedBy(every) + 1;
-        }
-    }
+    public record Load(MemberSelector from, Duration every, Duration start, Duration until, int bytes, int keys) {}
 
     static Workload read(Section section, Members members, Duration duration) {
         Optional<Load> events = load(section, "events", members, duration);

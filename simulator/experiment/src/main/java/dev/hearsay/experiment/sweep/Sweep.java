@@ -47,12 +47,7 @@ public final class Sweep {
      * @param rows all there are of this shard, in the order of the plan
      * @param total how many there must be
      */
-    public record Outcome(List<Row> rows, int total) {
-        /** Returns whether nothing is missing. */
-        public boolean complete() {
-            return rows.size() == total;
-        }
-    }
+    public record Outcome(List<Row> rows, int total) {}
 
     /**
      * Creates a sweep that has not begun.

@@ -15,11 +15,11 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class FuzzerTest {
     private static Plan plan(long seed, long runs, int threads, boolean keepGoing) {
-        return new Plan(seed, runs, Duration.ZERO, 20, threads, keepGoing);
+        return new Plan(seed, runs, Duration.ZERO, 20, threads, keepGoing, List.of(RandomScenario.PROTOCOL));
     }
 
     private static Result run(Runner runner, Plan plan) throws InterruptedException {
-        return new Fuzzer(runner, plan).run(state -> {});
+        return new Fuzzer(new Fuzzer.Runners(runner, null), plan, 0, _ -> {}).run(state -> {});
     }
 
     /** Fails in as many ways as there are numbers of members. */
@@ -31,7 +31,9 @@ class FuzzerTest {
 
     @Test
     void the_simulator_stands_sixty_random_scenarios() throws InterruptedException {
-        Result result = run(new SimulatorRunner(), new Plan(20_261, 60, Duration.ZERO, 8, 2, true));
+        Result result = run(
+                new SimulatorRunner(),
+                new Plan(20_261, 60, Duration.ZERO, 8, 2, true, List.of(RandomScenario.PROTOCOL)));
         for (Finding finding : result.findings()) {
             System.out.println("scenario " + finding.number() + " of seed 20261, seed " + finding.seed() + "\n"
                     + finding.text() + "\n" + finding.failure().message());
@@ -65,7 +67,7 @@ class FuzzerTest {
     @Test
     void when_the_time_is_up_no_further_scenario_begins() throws InterruptedException {
         Runner nothing = (scenario, seed) -> new Outcome(Optional.empty(), 1, 1);
-        Plan plan = new Plan(1, Long.MAX_VALUE, Duration.ofMillis(1), 5, 1, false);
+        Plan plan = new Plan(1, Long.MAX_VALUE, Duration.ofMillis(1), 5, 1, false, List.of(RandomScenario.PROTOCOL));
         assertTrue(run(nothing, plan).findings().isEmpty());
     }
 
@@ -82,6 +84,8 @@ class FuzzerTest {
     void a_plan_that_cannot_be_is_refused() {
         assertThrows(IllegalArgumentException.class, () -> plan(1, 0, 1, false));
         assertThrows(IllegalArgumentException.class, () -> plan(1, 1, 0, false));
-        assertThrows(IllegalArgumentException.class, () -> new Plan(1, 1, Duration.ZERO, 1, 1, false));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> new Plan(1, 1, Duration.ZERO, 1, 1, false, List.of(RandomScenario.PROTOCOL)));
     }
 }

@@ -23,7 +23,11 @@ class ReducerTest {
     }
 
     private static List<Finding> findings(Runner runner, int runs) throws InterruptedException {
-        return new Fuzzer(runner, new Fuzzer.Plan(7, runs, Duration.ZERO, 50, 2, false))
+        return new Fuzzer(
+                        new Fuzzer.Runners(runner, null),
+                        new Fuzzer.Plan(7, runs, Duration.ZERO, 50, 2, false, List.of(RandomScenario.PROTOCOL)),
+                        0,
+                        _ -> {})
                 .run(state -> {})
                 .findings();
     }

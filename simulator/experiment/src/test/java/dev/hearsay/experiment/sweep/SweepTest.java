@@ -37,7 +37,7 @@ class SweepTest {
         Path stopped = dir.resolve("stopped");
         Outcome outcome = stoppedAfter(7, plan, stopped);
         assertEquals(7, outcome.rows().size(), "with one thread nothing ends after the stop");
-        assertFalse(outcome.complete());
+        assertTrue(outcome.rows().size() < outcome.total());
         int before = runner.runs.get();
         finish(plan, stopped, 2);
         assertEquals(48 - 7 + 1, runner.runs.get() - before, "only what is missing, and one run to compare");
@@ -75,8 +75,9 @@ class SweepTest {
     void aFileOfWhichOnlyHalfTheFirstLineIsThereIsBegunAnew() throws Exception {
         Plan plan = PlanTest.plan("2");
         Files.writeString(dir.resolve("runs.jsonl"), "{\"format\":\"hear");
-        assertTrue(
-                sweep(plan, Shard.WHOLE, dir, new LocalEngine(runner, 1)).run().complete());
+        Outcome outcome =
+                sweep(plan, Shard.WHOLE, dir, new LocalEngine(runner, 1)).run();
+        assertEquals(outcome.total(), outcome.rows().size());
     }
 
     @Test
@@ -280,7 +281,7 @@ class SweepTest {
     private Path finish(Plan plan, Path folder, int threads) throws SweepException, InterruptedException {
         Outcome outcome = sweep(plan, Shard.WHOLE, folder, new LocalEngine(runner, threads))
                 .run();
-        assertTrue(outcome.complete());
+        assertEquals(outcome.total(), outcome.rows().size());
         ResultFiles.write(folder, new Results(plan, outcome.rows()), List.of("agreement"));
         return folder;
     }

@@ -43,7 +43,6 @@ public final class TimingWheel {
     private int batchNext;
     private int batchEnd;
     private long tick;
-    private long size;
 
     public TimingWheel() {
         for (int i = 0; i < LEVELS * SLOTS; i++) {
@@ -51,14 +50,8 @@ public final class TimingWheel {
         }
     }
 
-    /** Returns how many occurrences are waiting. */
-    long size() {
-        return size;
-    }
-
     /** Adds an occurrence; its time must not lie before the last one taken, nor before the last limit asked for. */
     public void add(Occurrence occurrence) {
-        size++;
         long at = occurrence.time >>> TICK_BITS;
         if (at <= tick) {
             late.add(occurrence);
@@ -84,7 +77,6 @@ public final class TimingWheel {
         } else {
             late.poll();
         }
-        size--;
         return first;
     }
 
@@ -107,7 +99,6 @@ public final class TimingWheel {
         }
         batchEnd = kept;
         late.removeIf(each -> which.test(each) && taken.add(each));
-        size -= taken.size();
         return taken;
     }
 

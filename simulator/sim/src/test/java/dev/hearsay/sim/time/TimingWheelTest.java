@@ -46,7 +46,6 @@ class TimingWheelTest {
                     now = until;
                 }
             }
-            assertEquals(sorted.size(), wheel.size());
         }
         while (!sorted.isEmpty()) {
             assertSame(sorted.poll(), wheel.poll(Long.MAX_VALUE));
@@ -75,7 +74,6 @@ class TimingWheelTest {
                 List<Occurrence> taken = wheel.take(each -> each.to == to);
                 assertEquals(sorted.stream().filter(each -> each.to == to).count(), taken.size());
                 sorted.removeIf(each -> each.to == to);
-                assertEquals(sorted.size(), wheel.size());
             }
         }
         while (!sorted.isEmpty()) {

@@ -137,8 +137,8 @@ class Libp2pFuzz {
         if (rpc.isPresent()) {
             assertEquals(rpc, decode(Buffer.wrap(frame(rpc.get())).readFrame(Integer.MAX_VALUE)));
             for (Rpc.Message message : rpc.get().messages()) {
-                assertTrue(
-                        !Signatures.verify(message) || message.payload().text().equals("data"));
+                assertTrue(!Signatures.verify(message, new KeyCache())
+                        || message.payload().text().equals("data"));
             }
         }
     }

@@ -87,11 +87,6 @@ public final class StateTable {
     private int facts;
     private long factBytes;
 
-    /** Creates a table without a listener. */
-    public StateTable(long seed) {
-        this(seed, (version, successor) -> {});
-    }
-
     /** @param seed differs between nodes, so that no set of ids or hashes collides at all of them */
     public StateTable(long seed, RemovalListener listener) {
         this.listener = listener;

@@ -27,8 +27,13 @@ class RequestedEntriesTest {
 
     private final Counters counters = new Counters();
     private final RequestedEntries requested = new RequestedEntries(
-            new StateContext(StateConfig.DEFAULTS, 1, new StateTable(1), new HybridClock(), counters),
-            new Sending(AdmissionTest.node(counters), 1 << 20, new StateTable(1)));
+            new StateContext(
+                    StateConfig.DEFAULTS,
+                    1,
+                    new StateTable(1, (_, _) -> {}),
+                    new HybridClock(StateConfig.DEFAULTS.skewNanos()),
+                    counters),
+            new Sending(AdmissionTest.node(counters), 1 << 20, new StateTable(1, (_, _) -> {})));
     private final List<Address> packets = new ArrayList<>();
     private final List<Address> streams = new ArrayList<>();
     private final Outbox out = new Replica.Ears() {

@@ -13,7 +13,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 class LazySketchTest {
-    private final StateTable table = new StateTable(1);
+    private final StateTable table = new StateTable(1, (_, _) -> {});
     private long stamp;
 
     @Property(tries = 100)

@@ -25,7 +25,7 @@ class SortedViewTest {
     @Property(tries = 3)
     void it_and_its_ranges_read_like_a_tree_map_while_the_table_fills_and_empties(@ForAll long seed) {
         Random random = new Random(seed);
-        StateTable table = new StateTable(seed);
+        StateTable table = new StateTable(seed, (_, _) -> {});
         NavigableMap<EntryId, Entry> model = new TreeMap<>();
         List<EntryId> ids = new ArrayList<>(IntStream.range(0, KEYS)
                 .mapToObj(i -> new EntryId(StateKind.SET, "s" + i % 2, Bytes.of((byte) (i / 6)), i % 3 - 1))

@@ -31,7 +31,7 @@ class StateTableTest {
     @Property(tries = 100)
     void it_finds_what_was_put_last_and_not_removed_in_a_slot_of_its_own(@ForAll long seed) {
         Random random = new Random(seed);
-        StateTable table = new StateTable(seed);
+        StateTable table = new StateTable(seed, (_, _) -> {});
         NavigableMap<EntryId, Entry> expected = new TreeMap<>();
         Map<EntryId, Integer> slots = new HashMap<>();
         List<Entry> all = new ArrayList<>();
@@ -66,7 +66,7 @@ class StateTableTest {
     @Property(tries = 10)
     void a_large_table_knows_only_the_last_version_of_each_id_whatever_it_prefetches(@ForAll long seed) {
         Random random = new Random(seed);
-        StateTable table = new StateTable(seed);
+        StateTable table = new StateTable(seed, (_, _) -> {});
         Map<EntryId, Entry> expected = new HashMap<>();
         List<StateFrame.Pushed> all = new ArrayList<>();
         for (int step = 1; step <= 3_000; step++) {
@@ -89,7 +89,7 @@ class StateTableTest {
     @Property(tries = 50)
     void it_knows_the_earliest_end_whatever_is_replaced_or_removed(@ForAll long seed) {
         Random random = new Random(seed);
-        StateTable table = new StateTable(seed);
+        StateTable table = new StateTable(seed, (_, _) -> {});
         for (int step = 1; step <= 300; step++) {
             EntryId id = EntryId.first(StateKind.MAP, "m", Bytes.of("k" + random.nextInt(KEYS)));
             Entry entry = Entry.of(id, step, 1, random.nextLong(3) * random.nextInt(50), Bytes.EMPTY);
@@ -116,7 +116,7 @@ class StateTableTest {
     @Property(tries = 3)
     void each_snapshot_keeps_what_there_was_when_it_was_taken(@ForAll long seed) {
         Random random = new Random(seed);
-        StateTable table = new StateTable(seed);
+        StateTable table = new StateTable(seed, (_, _) -> {});
         Map<EntryId, Entry> model = new TreeMap<>();
         List<Map<EntryId, Entry>> expected = new ArrayList<>();
         List<Map<EntryId, Entry>> snapshots = new ArrayList<>();
@@ -149,7 +149,7 @@ class StateTableTest {
             EntryId id = EntryId.first(StateKind.MAP, "m", Bytes.of("k" + i));
             EntryId twin = byHash.put(id.hash(1), id);
             if (twin != null) {
-                StateTable table = new StateTable(1);
+                StateTable table = new StateTable(1, (_, _) -> {});
                 Entry first = Entry.of(twin, 1, 1, 0, Bytes.EMPTY);
                 Entry second = Entry.of(id, 1, 1, 0, Bytes.EMPTY);
                 table.put(first);

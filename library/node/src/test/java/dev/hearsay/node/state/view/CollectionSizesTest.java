@@ -11,10 +11,14 @@ import dev.hearsay.core.state.Views;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CollectionSizesTest {
+    private static final int KEYS = 20;
+
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void sizes_are_what_counting_gives_at_any_time(long seed) {
@@ -22,7 +26,7 @@ class CollectionSizesTest {
         NavigableMap<EntryId, Entry> entries = new TreeMap<>();
         CollectionSizes sizes = CollectionSizes.NONE;
         for (int step = 1; step <= 5_000; step++) {
-            Bytes key = Bytes.of("k" + random.nextInt(20));
+            Bytes key = Bytes.of("k" + random.nextInt(KEYS));
             EntryId id = random.nextBoolean()
                     ? new EntryId(StateKind.MAP, "c", key, 0)
                     : new EntryId(StateKind.SET, "c", key, 1 + random.nextInt(3));
@@ -36,13 +40,20 @@ class CollectionSizesTest {
             sizes = sizes.after(new Event.StateChanged(before, after, 0), entries);
 
             long now = random.nextInt(12);
-            int keys = Views.map(entries, "c", now).size();
-            int elements = Views.set(entries, "c", now).size();
+            int keys = count(each -> Views.mapValue(entries, "c", each, now) != null);
+            int elements = count(each -> Views.contains(entries, "c", each, now));
             assertEquals(keys, sizes.of(StateKind.MAP, "c", now), "step " + step);
             assertEquals(elements, sizes.of(StateKind.SET, "c", now), "step " + step);
             assertEquals(keys + elements, sizes.total(now), "step " + step);
             assertEquals(Math.min(1, keys), sizes.collections(StateKind.MAP, now), "step " + step);
             assertEquals(Math.min(1, elements), sizes.collections(StateKind.SET, now), "step " + step);
         }
+    }
+
+    private static int count(Predicate<Bytes> isThere) {
+        return (int) IntStream.range(0, KEYS)
+                .mapToObj(i -> Bytes.of("k" + i))
+                .filter(isThere)
+                .count();
     }
 }
