@@ -314,11 +314,6 @@ public final class Board implements AutoCloseable {
         });
     }
 
-    /** Adds a task that is ready once those of {@code after} are done, and completes with its id. */
-    public CompletableFuture<String> add(String title, List<String> after) {
-        return add(new Fields(title, after, null));
-    }
-
     /** Adds a task, which needs a title, and completes with its id. */
     public CompletableFuture<String> add(Fields fields) {
         return run(() -> plan.add(fields));

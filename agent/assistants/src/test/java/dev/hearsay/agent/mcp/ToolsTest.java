@@ -272,7 +272,9 @@ class ToolsTest {
         String last = "";
         for (int i = 0; i < 10_000; i++) {
             String title = i + " " + "\u4efb\u52a1".repeat(100);
-            last = alone.await(one.board.add(title, i % 2 == 0 ? List.of() : List.of(last)), Duration.ofSeconds(1));
+            last = alone.await(
+                    one.board.add(new Board.Fields(title, i % 2 == 0 ? List.of() : List.of(last), null)),
+                    Duration.ofSeconds(1));
             alone.run(Duration.ofMillis(1));
         }
         for (int i = 0; i < 20; i++) {

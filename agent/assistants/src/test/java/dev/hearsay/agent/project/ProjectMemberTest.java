@@ -86,12 +86,13 @@ class ProjectMemberTest {
     void theNextProcessHasWhatOnlyTheLastOneKnew() throws Exception {
         ProjectMember first = start(Map.of());
         ProjectMember second = start(Map.of());
-        String early = first.board().add("early", List.of()).join();
+        String early =
+                first.board().add(new Board.Fields("early", List.of(), null)).join();
         first.board().writeNote("plan", "old").join();
         first.board().writeNote("gone", "soon").join();
         end(first);
         second.board().finish(early, "done", List.of()).join();
-        second.board().add("late", List.of(early)).join();
+        second.board().add(new Board.Fields("late", List.of(early), null)).join();
         second.board().writeNote("plan", "new").join();
         second.board().writeNote("gone", "").join();
         end(second);
@@ -147,7 +148,10 @@ class ProjectMemberTest {
     void processesWithTheSameFlagsOrNoneMeetThoseOfAnotherMachine() throws Exception {
         String desk = "127.0.0.1:" + Ports.free();
         Map<Setting, List<String>> flags = Map.of(Setting.BIND, List.of(desk), Setting.ENCRYPT, List.of(KEY));
-        start(flags).board().add("from the desk", List.of()).join();
+        start(flags)
+                .board()
+                .add(new Board.Fields("from the desk", List.of(), null))
+                .join();
         start(flags);
         start(Map.of());
         ProjectMember laptop = laptop(desk);
@@ -183,7 +187,7 @@ class ProjectMemberTest {
     @Test
     void aProcessThatCannotBeReachedIsNamedAndItsStoreIsRead() throws Exception {
         ProjectMember silent = start(Map.of());
-        silent.board().add("stored", List.of()).join();
+        silent.board().add(new Board.Fields("stored", List.of(), null)).join();
         silent.cluster().close();
         Board board = start(Map.of()).board();
         assertEquals(List.of("stored ready"), tasks(board));
@@ -233,7 +237,7 @@ class ProjectMemberTest {
         assertTrue(laptop.warnings().join().toString().contains("Cannot reach " + desk));
         start(Map.of(Setting.BIND, List.of(desk), Setting.ENCRYPT, List.of(KEY)))
                 .board()
-                .add("a", List.of())
+                .add(new Board.Fields("a", List.of(), null))
                 .join();
         Await.until(
                 "the warning ends",

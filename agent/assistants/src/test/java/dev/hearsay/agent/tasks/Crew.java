@@ -257,7 +257,7 @@ final class Crew {
                     .filter(id -> random.nextInt(12) == 0)
                     .toList();
             then(
-                    board.add("a task", after),
+                    board.add(new Board.Fields("a task", after, null)),
                     id -> {
                         added.put(id, after);
                         workers.forEach(worker -> worker.sawAllDone = false);

@@ -7,6 +7,4 @@ package dev.hearsay.agent.dns;
  * @param addressLimit the most A and AAAA records of a service; 0 for no limit
  * @param udpAnswerLimit the most records of an answer that must fit into 512 bytes; 0 for as many as fit
  */
-public record DnsOptions(boolean onlyPassing, int addressLimit, int udpAnswerLimit) {
-    public static final DnsOptions DEFAULT = new DnsOptions(false, 0, 0);
-}
+public record DnsOptions(boolean onlyPassing, int addressLimit, int udpAnswerLimit) {}

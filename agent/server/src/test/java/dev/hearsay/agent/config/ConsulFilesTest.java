@@ -64,7 +64,7 @@ class ConsulFilesTest {
     void nothingInDnsConfigStopsAnAgent(String key, String value) throws Exception {
         AgentSettings settings = read("bind_addr = \"127.0.0.1\"¶dns_config {¶" + key + " = " + value + "¶}");
 
-        assertEquals(DnsOptions.DEFAULT, settings.dnsOptions());
+        assertEquals(new DnsOptions(false, 0, 0), settings.dnsOptions());
         String warnings = settings.warnings().toString();
         assertTrue(warnings.contains("key 'dns_config." + key + "': it has no effect"), warnings);
     }

@@ -78,7 +78,7 @@ class DigTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 cluster,
                 new Naming("consul", "dc1"),
-                () -> DnsOptions.DEFAULT,
+                () -> new DnsOptions(false, 0, 0),
                 () -> true);
     }
 
@@ -228,7 +228,7 @@ class DigTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 cluster,
                 new Naming("SD.example.", "East"),
-                () -> DnsOptions.DEFAULT,
+                () -> new DnsOptions(false, 0, 0),
                 ready::get)) {
             String question = "blue.web.service.east.sd.example SRV";
             assertHas(Programs.dig(other.address(), question), "SERVFAIL");

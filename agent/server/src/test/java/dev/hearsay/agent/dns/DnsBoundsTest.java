@@ -39,7 +39,7 @@ class DnsBoundsTest {
     private final Cluster cluster = SimulatedClusters.of(1).seed(1).start().cluster(0);
     private final DnsFigures figures = new DnsFigures();
     private final Responder responder =
-            new Responder(new Zone(cluster, NAMING, () -> DnsOptions.DEFAULT), () -> true, figures);
+            new Responder(new Zone(cluster, NAMING, () -> new DnsOptions(false, 0, 0)), () -> true, figures);
     private final TcpQueries tcp = new TcpQueries(responder, figures);
 
     @ParameterizedTest
@@ -132,7 +132,7 @@ class DnsBoundsTest {
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         real,
                         NAMING,
-                        () -> DnsOptions.DEFAULT,
+                        () -> new DnsOptions(false, 0, 0),
                         () -> true);
                 Socket client = new Socket(
                         server.address().getAddress(), server.address().getPort())) {
@@ -149,7 +149,7 @@ class DnsBoundsTest {
             InetSocketAddress at = (InetSocketAddress) taken.getLocalSocketAddress();
             assertThrows(
                     IOException.class,
-                    () -> DnsServer.start(at, cluster, NAMING, () -> DnsOptions.DEFAULT, () -> true));
+                    () -> DnsServer.start(at, cluster, NAMING, () -> new DnsOptions(false, 0, 0), () -> true));
         }
     }
 

@@ -40,7 +40,7 @@ class LostNodesTest {
     }
 
     private static Zone zone(Cluster cluster) {
-        return new Zone(cluster, new Naming("consul", "dc1"), () -> DnsOptions.DEFAULT);
+        return new Zone(cluster, new Naming("consul", "dc1"), () -> new DnsOptions(false, 0, 0));
     }
 
     private static Answer ask(Zone zone, String name) {

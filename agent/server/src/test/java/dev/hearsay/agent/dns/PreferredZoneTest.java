@@ -50,7 +50,7 @@ class PreferredZoneTest {
     }
 
     private int count(String name, DnsRecordType type) {
-        return new Zone(pool.cluster(0), new Naming("consul", "dc1"), () -> DnsOptions.DEFAULT)
+        return new Zone(pool.cluster(0), new Naming("consul", "dc1"), () -> new DnsOptions(false, 0, 0))
                 .answer(DnsNames.canonical(name + ".service.consul"), type)
                 .records()
                 .size();

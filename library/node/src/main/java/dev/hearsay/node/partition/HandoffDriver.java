@@ -189,10 +189,6 @@ final class HandoffDriver implements HandoffOutbox {
         return ended.isDone();
     }
 
-    boolean ending() {
-        return machine.ending();
-    }
-
     /**
      * Completes when others have this node's partitions and {@code onRelease} has returned, or when the time is up.
      *

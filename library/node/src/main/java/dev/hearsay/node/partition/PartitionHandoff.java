@@ -552,11 +552,6 @@ final class PartitionHandoff {
 
     // ---- the end
 
-    /** Returns whether it has begun to leave, or has stopped. */
-    boolean ending() {
-        return phase != Phase.RUNNING;
-    }
-
     /** Acquires nothing more, and stops when others have this node's partitions or at {@link #timeOut}. */
     void leave(boolean mayStrand) {
         this.mayStrand = mayStrand;
