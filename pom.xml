@@ -52,9 +52,7 @@
     <module>agent/assistants</module>
     <module>agent/cli</module>
     <module>deploy/packaging</module>
-    <module>examples/embedded</module>
     <module>examples/alertmanager-peer</module>
-    <module>examples/rolling-deploy</module>
     <module>examples/work-claim</module>
     <module>examples/dynamo</module>
     <module>examples/feature-flags</module>

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         description = {
             "",
             "Spreads one user event among very many members: with the production code that spreads, and nothing else; everybody "
-                    + "knows everybody, and all are well. A million members take some seconds and 130 bytes each.",
+                    + "knows everybody, and all are well. A million members take some seconds, and fit into a heap of 256 MB.",
             ""
         },
         footer = {
