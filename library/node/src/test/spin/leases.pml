@@ -17,7 +17,7 @@
  *
  * Time passes in ticks of true time. A holder's slow clock stretches its hold to HOLD ticks, and a voter's fast clock
  * takes up to DRIFT ticks from its TERM. An attempt wins within WIN ticks or never.
- * With -DMIXED, candidate 1 is of 0.9.0, and has no such limit. The faults below, and -DDRIFT=2, must each break an assertion.
+ * The faults below, and -DDRIFT=2, must each break an assertion.
  */
 
 #ifdef TOKENS
@@ -39,11 +39,6 @@
 #define MAJORITY 2
 #endif
 
-#ifdef MIXED
-#define HAS_LIMIT(c) (c == 0)
-#else
-#define HAS_LIMIT(c) true
-#endif
 #if defined(TOKENS) || defined(WINS_LATE)
 #define WIN 1
 #else
@@ -118,7 +113,7 @@ inline agree(v, c) {
 /* A voter takes a proposal or a renewal. */
 #define MESSAGES(v, c) \
     :: atomic { phase[c] == ASKING && startLeft[v] == 0 && voteLeft[OF(v, 1 - c)] == 0 && FITS(v, token[c]) -> \
-                least[v] = token[c]; agree(v, c); undecided[OF(v, c)] = (HAS_LIMIT(c) -> WIN : voteLeft[OF(v, c)]) } \
+                least[v] = token[c]; agree(v, c); undecided[OF(v, c)] = WIN } \
     :: atomic { phase[c] == HOLDING && startLeft[v] == 0 && DECIDED(v, 1 - c) -> agree(v, c); undecided[OF(v, c)] = 0 }
 
 active [3] proctype voter() {
@@ -149,7 +144,7 @@ inline giveUp(c) {
 #define IN_TIME(c) (roundLeft[c] > 0)
 #define GRANTED(c) roundLeft[c]
 #else
-#define IN_TIME(c) (roundLeft[c] > (phase[c] == ASKING && HAS_LIMIT(c) -> HOLD - WIN : 0))
+#define IN_TIME(c) (roundLeft[c] > (phase[c] == ASKING -> HOLD - WIN : 0))
 #define GRANTED(c) roundLeft[c]
 #endif
 

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -63,9 +62,6 @@ final class Candidate {
     /** A voter whose last answer is so much older than the others' may be gone. */
     private static final long STALE = 2 * ROUND;
 
-    /** Voters of 0.9.0 keep no lines, so a caller in a loop would always win. It rests about once in this time. */
-    private static final long REST_EVERY = 10 * MIN_PAUSE;
-
     private enum Phase {
         ASKING,
         WAITING,
@@ -74,17 +70,11 @@ final class Candidate {
     }
 
     private final Voters voters;
-    private final Predicate<String> keepsLines;
     private final Prng random;
     private final LocalQueues<String, Request> queues = new LocalQueues<>();
     private final Map<Long, Request> requests = new LinkedHashMap<>();
     private final Map<Long, Request> attempts = new HashMap<>();
     private final Map<String, Heard> heard = new LinkedHashMap<>();
-
-    /** The lease that is left to other members for a moment, because the voters keep no lines. */
-    private String restsFrom = "";
-
-    private long restsUntil;
 
     /** A voter's last answer, to whichever attempt. */
     private record Heard(long at, long roundTrip, Tokens tokens, Verdict verdict) {
@@ -142,8 +132,7 @@ final class Candidate {
     }
 
     /** The random numbers name attempts, so they must differ from those of this member's earlier processes. */
-    Candidate(Voters voters, Predicate<String> keepsLines, Prng random) {
-        this.keepsLines = keepsLines;
+    Candidate(Voters voters, Prng random) {
         this.voters = voters;
         this.random = random;
     }
@@ -165,12 +154,7 @@ final class Candidate {
         }
         Request request = new Request(id, name, term, waits, now);
         requests.put(id, request);
-        if (waits && !queues.add(name, request)) {
-            return;
-        }
-        if (waits && name.equals(restsFrom) && restsUntil - now.nanos() > 0) {
-            wake(request, restsUntil, out);
-        } else {
+        if (!waits || queues.add(name, request)) {
             ask(request, now, out);
         }
     }
@@ -191,12 +175,6 @@ final class Candidate {
         Request next = queues.remove(request.name, request);
         if (next != null) {
             wake(next, now.nanos(), out);
-        }
-        if (request.phase == Phase.HOLDING
-                && voters.names().stream().filter(keepsLines).count() < voters.majority()
-                && random.delayBelow(REST_EVERY) < now.nanos() - request.began) {
-            restsFrom = request.name;
-            restsUntil = now.nanos() + 2 * MIN_PAUSE;
         }
     }
 
@@ -435,7 +413,7 @@ final class Candidate {
                 request.token,
                 sent.nanos(),
                 request.term,
-                renews ? null : request.place);
+                renews ? Place.NONE : request.place);
     }
 
     /** Ends an attempt that has failed, and decides when the next one begins. */

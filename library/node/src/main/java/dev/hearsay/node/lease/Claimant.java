@@ -71,9 +71,6 @@ final class Claimant {
     /** How soon a broken link or a restart is followed up. */
     private static final long REPAIR_EVERY = 250 * MILLISECOND;
 
-    /** The id of the one wish that is assumed for a refused member of 0.9.0. */
-    private static final long ASSUMED = 0;
-
     /** What the member list says beyond who takes part. */
     interface MemberDetails {
         /** Asks for {@link #onLinkDown} when the member restarts, even if nobody has seen it fail. */
@@ -81,9 +78,6 @@ final class Claimant {
 
         /** Returns whether this member may not have met its cluster yet. */
         boolean joining();
-
-        /** Returns whether the member keeps lines as a voter, and announces its wishes. */
-        boolean takesTurns(String member);
     }
 
     private final String self;
@@ -168,15 +162,11 @@ final class Claimant {
         Request request = new Request(id, names, waits, now.nanos());
         requests.put(id, request);
         requestedNames += names.size();
-        request.ticket = nextTicket();
+        highestTicket = Math.max(highestTicket, highestToken) + 1;
+        request.ticket = highestTicket;
         if (!waits || queues.add(names, request)) {
             begin(request, now, out);
         }
-    }
-
-    private long nextTicket() {
-        highestTicket = Math.max(highestTicket, highestToken) + 1;
-        return highestTicket;
     }
 
     /** Returns the id of the request that is making an attempt, or null if the attempt has ended. */
@@ -386,15 +376,12 @@ final class Claimant {
 
     private void announce(Request request, LeaseOutbox out) {
         long id = request.wish == null ? random.nextLong() : request.wish.id();
-        request.wish = want(id, request.ticket, lastRoundTrip, request.names);
+        int graceMillis = Place.of(request.ticket, lastRoundTrip).graceMillis();
+        request.wish = new Want(id, request.ticket, graceMillis, request.names);
         request.tried = false;
         wishing.put(id, request);
         wishes.put(self, request.wish);
         toAcquainted(request.wish, out);
-    }
-
-    private static Want want(long id, long ticket, long roundTrip, List<String> names) {
-        return new Want(id, ticket, Place.of(ticket, roundTrip).graceMillis(), names);
     }
 
     /** Returns the request that becomes the first in the queue by that, or null. */
@@ -413,15 +400,6 @@ final class Claimant {
         highestTicket = Math.max(highestTicket, want.ticket());
         if (wishes.size() + want.names().size() <= MAX_NAMES) {
             wishes.put(from, want);
-        }
-    }
-
-    /** A member of 0.9.0 announces no wish, but one that is refused is likely to ask again. */
-    private void assumeWish(String from, Ask refused, Time now, LeaseOutbox out) {
-        Want known = wishes.find(from, ASSUMED);
-        if (members.contains(from) && (known == null || !known.names().equals(refused.names()))) {
-            forgetWish(from, ASSUMED, now, out);
-            onWant(from, want(ASSUMED, nextTicket(), 0, refused.names()));
         }
     }
 
@@ -462,7 +440,7 @@ final class Claimant {
     }
 
     private boolean hearsWishes(String member) {
-        return !member.equals(self) && members.contains(member) && details.takesTurns(member);
+        return !member.equals(self) && members.contains(member);
     }
 
     // ---- votes
@@ -470,11 +448,7 @@ final class Claimant {
     void onMessage(String from, OfClaims message, Time now, LeaseOutbox out) {
         meet(from, out);
         if (message instanceof Ask ask) {
-            Answer answer = vote(from, ask);
-            send(from, answer, out);
-            if (answer.verdict() != Verdict.AGREED && !details.takesTurns(from)) {
-                assumeWish(from, ask, now, out);
-            }
+            send(from, vote(from, ask), out);
         } else if (message instanceof Answer answer) {
             onAnswer(from, answer, now, out);
         } else if (message instanceof Drop drop) {
@@ -528,7 +502,6 @@ final class Claimant {
     /** Records another member's claim, and ends those of this member that lose against it. Returns false if one wins. */
     private boolean onHeld(String from, Held claim, Time now, LeaseOutbox out) {
         Entry theirs = new Entry(from, claim);
-        forgetWish(from, ASSUMED, now, out);
         if (table.size() < MAX_NAMES || table.find(from, claim.attempt()) != null) {
             record(theirs, now, out);
         }

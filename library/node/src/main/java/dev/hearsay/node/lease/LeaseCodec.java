@@ -57,7 +57,7 @@ final class LeaseCodec {
             if (!usual) {
                 out.i64(m.term());
             }
-            if (m.place() != null) {
+            if (!m.renews()) {
                 out.i64(m.place().ticket()).u16(m.place().graceMillis());
             }
         } else if (message instanceof Vote m) {
@@ -113,16 +113,7 @@ final class LeaseCodec {
     private static LeaseMessage read(BinaryReader in) {
         int type = in.u8();
         return switch (type) {
-            case 0, 11 ->
-                new Propose(
-                        in.flag(),
-                        in.i32(),
-                        in.text(),
-                        in.i64(),
-                        in.i64(),
-                        in.i64(),
-                        type == 0 ? Voter.TERM : in.i64(),
-                        place(in));
+            case 0, 11 -> proposal(in, type == 11);
             case 1 -> new Vote(in.i64(), in.i64(), verdict(in), in.i64(), tokens(in));
             case 2 -> new Release(in.text(), in.i64());
             case 3 -> new Freed(in.text());
@@ -142,9 +133,17 @@ final class LeaseCodec {
         };
     }
 
-    /** A place is shorter than a mark, so 0.9.0 ignores it. */
-    private static @Nullable Place place(BinaryReader in) {
-        return in.remaining() < Long.BYTES + Short.BYTES ? null : new Place(in.i64(), in.u16());
+    private static Propose proposal(BinaryReader in, boolean namesTerm) {
+        boolean renews = in.flag();
+        return new Propose(
+                renews,
+                in.i32(),
+                in.text(),
+                in.i64(),
+                in.i64(),
+                in.i64(),
+                namesTerm ? in.i64() : Voter.TERM,
+                renews ? Place.NONE : new Place(in.i64(), in.u16()));
     }
 
     private static void writeRequest(StateFetches.Request request, BinaryWriter out) {

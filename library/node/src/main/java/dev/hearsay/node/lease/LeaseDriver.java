@@ -425,14 +425,6 @@ final class LeaseDriver {
             context.feature(NodePresence.class).watch(name);
         }
 
-        /** Every release after 0.9.0 has this capability. */
-        @Override
-        public boolean takesTurns(String name) {
-            Member member = loop.member(name);
-            return member != null
-                    && Trailer.decode(member.meta()).capabilities().contains(Capability.SERVING);
-        }
-
         @Override
         public boolean joining() {
             return context.isApart();

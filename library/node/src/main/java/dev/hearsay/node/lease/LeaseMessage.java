@@ -4,7 +4,6 @@ import dev.hearsay.api.lease.Holder;
 import dev.hearsay.node.state.transfer.StateFetches;
 import dev.hearsay.node.state.transfer.StateFetches.Mark;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** What members say about leases and claims. {@link LeaseCodec} has the bytes. */
 sealed interface LeaseMessage {
@@ -45,21 +44,13 @@ sealed interface LeaseMessage {
      * @param voters the digest of the sender's voters
      * @param sent the sender's monotonic clock, which names the round
      * @param term how many nanoseconds the vote must last
-     * @param place null in a renewal, and from a member of 0.9.0
+     * @param place {@link Place#NONE} in a renewal
      */
-    record Propose(
-            boolean renews,
-            int voters,
-            String name,
-            long attempt,
-            long token,
-            long sent,
-            long term,
-            @Nullable Place place)
+    record Propose(boolean renews, int voters, String name, long attempt, long token, long sent, long term, Place place)
             implements OfLeases {
-        /** Returns whether the sender asks again after a refusal. A member of 0.9.0 does not say, and may. */
+        /** Returns whether the sender asks again after a refusal. */
         boolean waits() {
-            return !renews && !Place.NONE.equals(place);
+            return !place.equals(Place.NONE);
         }
     }
 
@@ -76,7 +67,7 @@ sealed interface LeaseMessage {
         /** The place of a request that does not wait. */
         static final Place NONE = new Place(UNKNOWN, 0);
 
-        /** A guess at what a busy member needs beyond its round trips. It covers the random pause of 0.9.0. */
+        /** A guess at what a busy member needs beyond its round trips. */
         private static final long MIN_GRACE = 50 * Time.MILLISECOND;
 
         private static final long MAX_GRACE = Time.SECOND;

@@ -17,7 +17,7 @@ final class LeaseProtocol {
     LeaseProtocol(String self, Voters voters, ClaimTable table, Claimant.MemberDetails details, long seed, Time start) {
         Prng random = new Prng(seed);
         this.voter = new Voter(self, voters, start);
-        this.candidate = new Candidate(voters, details::takesTurns, random);
+        this.candidate = new Candidate(voters, random);
         this.guard = new ListGuard(self, voters, voter);
         this.surveys = new Surveys(voters, guard.dissenters());
         this.claimant = new Claimant(self, table, details, random);

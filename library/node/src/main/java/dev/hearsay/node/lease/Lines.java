@@ -34,14 +34,13 @@ final class Lines {
      *
      * @param attempt the last one that was refused
      * @param asleep whether it was told of a holder, and so waits for news
-     * @param hearsTurns false for a member of 0.9.0, which only knows {@link Freed}
      */
-    private record Waiter(String member, Place place, long attempt, boolean asleep, boolean hearsTurns, long until) {
+    private record Waiter(String member, Place place, long attempt, boolean asleep, long until) {
         static final Comparator<Waiter> ORDER = Comparator.<Waiter>comparingLong(waiter -> waiter.place.ticket())
                 .thenComparing(Waiter::member);
 
         Waiter awake() {
-            return new Waiter(member, place, attempt, false, hearsTurns, until);
+            return new Waiter(member, place, attempt, false, until);
         }
     }
 
@@ -60,7 +59,7 @@ final class Lines {
                 : Math.max(0, offer.until - now.nanos());
     }
 
-    /** @param ticket the place of a member that names none, and is new in the line */
+    /** @param ticket the place of a member that has not heard the voters yet, and is new in the line */
     void onRefused(String member, Propose proposal, boolean held, long ticket, Time now) {
         dropStaleLines(now);
         Map<String, Waiter> line = lines.getOrDefault(proposal.name(), new LinkedHashMap<>());
@@ -68,14 +67,11 @@ final class Lines {
         if (before == null && (line.size() >= MAX_WAITERS || (line.isEmpty() && lines.size() >= Voter.MAX_VOTES))) {
             return;
         }
-        Place asked = proposal.place() == null ? Place.of(Place.UNKNOWN, 0) : proposal.place();
+        Place asked = proposal.place();
         Place place = asked.ticket() != Place.UNKNOWN
                 ? asked
                 : new Place(before == null ? ticket : before.place.ticket(), asked.graceMillis());
-        line.put(
-                member,
-                new Waiter(
-                        member, place, proposal.attempt(), held, proposal.place() != null, now.nanos() + WAITER_LASTS));
+        line.put(member, new Waiter(member, place, proposal.attempt(), held, now.nanos() + WAITER_LASTS));
         lines.remove(proposal.name());
         lines.put(proposal.name(), line);
     }
@@ -113,7 +109,7 @@ final class Lines {
             Waiter next = line.values().stream().min(Waiter.ORDER).orElseThrow();
             long until = now.nanos() + Place.graceNanos(next.place.graceMillis());
             offers.put(name, new Offer(next.member, until));
-            out.send(next.member, next.hearsTurns ? new Turn(name, tokens) : new Freed(name));
+            out.send(next.member, new Turn(name, tokens));
             out.schedule(new Timer(Timer.Kind.OFFER, 0, until));
         }
     }

@@ -154,8 +154,7 @@ final class Voter {
 
     private void agree(String from, Propose proposal, Time now) {
         long until = now.nanos() + proposal.term();
-        // A candidate of 0.9.0 names no place, and counts a vote for as long as it lasts.
-        long decidedAt = proposal.place() == null ? until : now.nanos() + UNDECIDED;
+        long decidedAt = now.nanos() + UNDECIDED;
         List<Running> all = Objects.requireNonNullElseGet(votes.remove(proposal.name()), () -> new ArrayList<>(1));
         all.removeIf(vote -> vote.isFor(from, proposal.attempt()));
         all.add(new Running(from, proposal.attempt(), proposal.token(), proposal.renews(), until, decidedAt));

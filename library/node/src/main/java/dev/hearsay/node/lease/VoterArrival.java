@@ -35,7 +35,7 @@ final class VoterArrival {
     /** The upper half of a greeting's id, which neither {@link Surveys} nor the {@link ListGuard} reaches. */
     private static final long GREETING = Long.MIN_VALUE;
 
-    /** The id of the report that objects. It is no greeting's, so 0.9.0 ignores the report. */
+    /** The id of the report that objects. It is no greeting's, so the report does not count as an answer. */
     private static final long OBJECTION = GREETING | 1L << Integer.SIZE;
 
     private final NodeLoop loop;

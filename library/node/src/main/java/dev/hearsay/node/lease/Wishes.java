@@ -36,11 +36,6 @@ final class Wishes {
         table.put(new Entry(member, new Held(want.id(), want.ticket(), want.graceMillis(), want.names())));
     }
 
-    @Nullable Want find(String member, long id) {
-        Entry entry = table.find(member, id);
-        return entry == null ? null : want(entry);
-    }
-
     /** Removes a wish and returns it, or null if there is none. */
     @Nullable Want remove(String member, long id) {
         Entry entry = table.remove(member, id);

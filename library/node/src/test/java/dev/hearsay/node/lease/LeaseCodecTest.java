@@ -10,6 +10,7 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateFrame;
 import dev.hearsay.core.state.exchange.MissingEntries.Page;
 import dev.hearsay.node.lease.LeaseMessage.Held;
+import dev.hearsay.node.lease.LeaseMessage.Place;
 import dev.hearsay.node.lease.LeaseMessage.Verdict;
 import dev.hearsay.node.state.transfer.StateFetches.Mark;
 import dev.hearsay.node.state.transfer.StateFetches.Reply;
@@ -33,11 +34,17 @@ class LeaseCodecTest {
         Tokens tokens = new Tokens(4, 5);
         return Stream.of(
                 Arguments.of(
-                        new LeaseMessage.Propose(true, 7, "é", 1, 2, 3, Voter.TERM, null),
+                        new LeaseMessage.Propose(true, 7, "é", 1, 2, 3, Voter.TERM, Place.NONE),
                         "00 01 00000007 0002c3a9 .01 .02 .03"),
                 Arguments.of(
-                        new LeaseMessage.Propose(true, 7, "a", 1, 2, 3, 4, null),
+                        new LeaseMessage.Propose(true, 7, "a", 1, 2, 3, 4, Place.NONE),
                         "0b 01 00000007 000161 .01 .02 .03 .04"),
+                Arguments.of(
+                        new LeaseMessage.Propose(false, 7, "a", 1, 2, 3, Voter.TERM, new Place(4, 5)),
+                        "00 00 00000007 000161 .01 .02 .03 .04 0005"),
+                Arguments.of(
+                        new LeaseMessage.Propose(false, 7, "a", 1, 2, 3, 4, Place.NONE),
+                        "0b 00 00000007 000161 .01 .02 .03 .04 .00 0000"),
                 Arguments.of(new LeaseMessage.Vote(1, 2, Verdict.STARTING, 3, tokens), "01 .01 .02 05 .03 .04 .05"),
                 Arguments.of(new LeaseMessage.Release("a", 1), "02 000161 .01"),
                 Arguments.of(new LeaseMessage.Freed("a"), "03 000161"),
@@ -73,18 +80,6 @@ class LeaseCodecTest {
         for (int length = 0; length < bytes.length; length++) {
             assertNull(LeaseCodec.decode(Arrays.copyOf(bytes, length)));
         }
-    }
-
-    @Test
-    void aPlaceFollowsAProposalAndIsTooShortForAMark() {
-        LeaseMessage placed =
-                new LeaseMessage.Propose(false, 7, "a", 1, 2, 3, Voter.TERM, new LeaseMessage.Place(4, 5));
-        byte[] bytes = LeaseCodec.encode(placed);
-        byte[] plain = LeaseCodec.encode(new LeaseMessage.Propose(false, 7, "a", 1, 2, 3, Voter.TERM, null));
-        assertEquals(
-                HexFormat.of().formatHex(plain) + "0000000000000004" + "0005",
-                HexFormat.of().formatHex(bytes));
-        assertEquals(placed, LeaseCodec.decode(bytes));
     }
 
     @Test

@@ -20,7 +20,6 @@ class LeaseModelTest {
     @ParameterizedTest
     @CsvSource({
         "leases.pml, -DEXCLUSION",
-        "leases.pml, -DMIXED",
         "leases.pml, -DTOKENS",
         "lists.pml, -DEXCLUSION",
         "lists.pml, -DLONGER_TERM"

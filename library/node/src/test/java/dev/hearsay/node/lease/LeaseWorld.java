@@ -54,8 +54,6 @@ final class LeaseWorld {
     /** A machine that is suspended while its wall clock is set back has no clock left, so a run has only one of them. */
     private final boolean suspends;
 
-    private final boolean mixed;
-
     private long now;
     private long order;
     private int lossPercent;
@@ -77,7 +75,6 @@ final class LeaseWorld {
                         IntStream.range(0, count).mapToObj(i -> "" + i).toList())
                 .withMaxTerm(Duration.ofSeconds(seed % 4 == 0 ? 9 : 5));
         this.latency = random.below(4) == 0 ? 40 * MILLISECOND : MILLISECOND;
-        this.mixed = seed % 3 == 0;
         this.suspends = random.below(3) == 0;
         for (int i = count + random.below(3); i > 0; i--) {
             machines.add(new Machine(machines.size()));
@@ -150,10 +147,6 @@ final class LeaseWorld {
         steps.add(new Step(now + delay, order++, action));
     }
 
-    private static Propose withoutPlace(Propose m) {
-        return new Propose(m.renews(), m.voters(), m.name(), m.attempt(), m.token(), m.sent(), m.term(), null);
-    }
-
     private void check(boolean holds, String otherwise) {
         if (!holds) {
             throw new AssertionError(otherwise + ", at " + now / MILLISECOND + " ms");
@@ -167,9 +160,6 @@ final class LeaseWorld {
         final long origin = random.nextLong();
         final long skew = random.delayBelow(2 * SECOND) - SECOND;
         long wallError = skew;
-
-        /** Whether it acts as a member of 0.9.0, which neither sends nor reads a place in the line. */
-        final boolean old = mixed && random.below(2) == 0;
 
         /** The latest reading of the wall clock at a vote. The protocol assumes that a start is not before it. */
         long votedAt = Long.MIN_VALUE / 2;
@@ -260,8 +250,7 @@ final class LeaseWorld {
         Node(Machine machine) {
             Time start = machine.time();
             this.machine = machine;
-            this.candidate = new Candidate(
-                    voters, voter -> !machines.get(Integer.parseInt(voter)).old, new Prng(random.nextLong()));
+            this.candidate = new Candidate(voters, new Prng(random.nextLong()));
             this.voter = new Voter(
                     machine.name,
                     voters,
@@ -360,8 +349,7 @@ final class LeaseWorld {
             switch (message) {
                 case Propose proposal -> {
                     machine.votedAt = Math.max(machine.votedAt, now + machine.wallError);
-                    boolean placed = !machine.old && !machines.get(Integer.parseInt(from)).old;
-                    voter.onPropose(from, placed ? proposal : withoutPlace(proposal), machine.time(), this);
+                    voter.onPropose(from, proposal, machine.time(), this);
                 }
                 case Vote vote -> candidate.onVote(from, vote, machine.time(), this);
                 case Release release -> voter.onRelease(from, release, machine.time(), this);

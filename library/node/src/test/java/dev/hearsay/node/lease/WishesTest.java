@@ -3,6 +3,7 @@ package dev.hearsay.node.lease;
 import static dev.hearsay.node.lease.Time.MILLISECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.lease.LeaseStatus;
 import dev.hearsay.core.Prng;
@@ -14,8 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 /** The claimant of member a, beside a member b that waits and then does nothing. */
 class WishesTest implements LeaseOutbox, Claimant.MemberDetails {
@@ -25,21 +25,18 @@ class WishesTest implements LeaseOutbox, Claimant.MemberDetails {
     private final PriorityQueue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::at));
     private final List<LeaseMessage> sent = new ArrayList<>();
     private Time now = new Time(0, 1_000_000);
-    private boolean current;
 
-    @ParameterizedTest(name = "b announces wishes: {0}")
-    @ValueSource(booleans = {true, false})
-    void aHolderThatAsksAgainLeavesTheNameToAWaiterForItsGraceOnly(boolean announces) {
-        current = announces;
+    @Test
+    void aHolderThatAsksAgainLeavesTheNameToAWaiterForItsGraceOnly() {
         List.of("a", "b").forEach(member -> claimant.onMember(member, true, now, this));
         claimant.request(1, NAMES, true, now, this);
         claimant.onMessage("b", new Answer(asked().attempt(), Verdict.AGREED, 1), now, this);
-        claimant.onMessage("b", announces ? new Want(7, 1, 50, NAMES) : new Ask(7, 1, NAMES), now, this);
+        claimant.onMessage("b", new Want(7, 1, 50, NAMES), now, this);
         claimant.release(1, now, this);
         sent.clear();
 
         claimant.request(2, NAMES, true, now, this);
-        assertEquals(announces, sent.stream().anyMatch(Want.class::isInstance), "0.9.0 cannot read a wish");
+        assertTrue(sent.stream().anyMatch(Want.class::isInstance), "it announces no wish");
         while (asked() == null) {
             assertFalse(timers.isEmpty(), "it waits for ever");
             Timer timer = timers.remove();
@@ -61,11 +58,6 @@ class WishesTest implements LeaseOutbox, Claimant.MemberDetails {
     @Override
     public void schedule(Timer timer) {
         timers.add(timer);
-    }
-
-    @Override
-    public boolean takesTurns(String member) {
-        return current && member.equals("b");
     }
 
     @Override

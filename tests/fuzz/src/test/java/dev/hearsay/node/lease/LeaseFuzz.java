@@ -25,7 +25,7 @@ class LeaseFuzz {
                         new LeaseMessage.Fetch(new Request(1, 2, false, id, List.of(new StateFrame.Cell(3, 4, 5)))),
                         new LeaseMessage.Fetched(new Reply(
                                 1, 2, new Page(List.of(Entry.of(id, 1, 1, 0, Bytes.EMPTY)), id))),
-                        new LeaseMessage.Propose(false, 7, "job", 1, 2, 3, Voter.TERM, null),
+                        new LeaseMessage.Propose(true, 7, "job", 1, 2, 3, Voter.TERM, LeaseMessage.Place.NONE),
                         new LeaseMessage.Propose(
                                 false, 7, "job", 1, 2, 3, 6 * Voter.TERM, new LeaseMessage.Place(4, 50)),
                         new LeaseMessage.Turn("job", new Tokens(4, 5)),
