@@ -41,11 +41,6 @@ final class HeldQuestions {
     }
 
     CompletableFuture<byte[]> onQuestion(Request<byte[]> question) {
-        if (Status.isPoll(question.payload())) {
-            return context.feature(NodePresence.class)
-                    .brief(question.from())
-                    .thenApply(told -> own.get().encode());
-        }
         answerIfChanged();
         Held earlier = held.remove(question.from());
         if (earlier != null) {

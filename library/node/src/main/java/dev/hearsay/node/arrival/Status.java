@@ -52,7 +52,7 @@ record Status(Kind kind, int live, int maxEntries, long maxBytes, Outlook outloo
 
     /** The order is that of the wire. */
     enum Outlook {
-        /** It is a member of 0.9.0, which holds no question. */
+        /** The member has given no answer, or one that this release does not know. */
         UNSTATED,
         /** As far as it knows, it only needs time. */
         ADVANCING,
@@ -85,11 +85,6 @@ record Status(Kind kind, int live, int maxEntries, long maxBytes, Outlook outloo
                 .toArray();
     }
 
-    /** Returns whether the question is from a member of 0.9.0, which needs the absentees in a request before the answer. */
-    static boolean isPoll(byte[] question) {
-        return question.length == 0;
-    }
-
     byte[] encode() {
         return new BinaryWriter()
                 .ordinal(kind)
@@ -105,19 +100,13 @@ record Status(Kind kind, int live, int maxEntries, long maxBytes, Outlook outloo
     /** Throws {@link MalformedException}, which fails the request. */
     static Status decode(byte[] bytes) {
         BinaryReader in = new BinaryReader("the status", bytes);
-        Kind kind = in.ordinal(Kind.values(), Kind.UNKNOWN);
-        int live = in.i32();
-        int maxEntries = in.i32();
-        long maxBytes = in.i64();
-        return in.hasMore()
-                ? new Status(
-                        kind,
-                        live,
-                        maxEntries,
-                        maxBytes,
-                        in.ordinal(Outlook.values(), Outlook.UNSTATED),
-                        in.flag(),
-                        Bytes.adopt(in.bytes(Width.I32)))
-                : new Status(kind, live, maxEntries, maxBytes, Outlook.UNSTATED, false, Bytes.EMPTY);
+        return new Status(
+                in.ordinal(Kind.values(), Kind.UNKNOWN),
+                in.i32(),
+                in.i32(),
+                in.i64(),
+                in.ordinal(Outlook.values(), Outlook.UNSTATED),
+                in.flag(),
+                Bytes.adopt(in.bytes(Width.I32)));
     }
 }

@@ -24,7 +24,7 @@ import java.util.List;
  * @param meta the metadata of an absentee in doubt; otherwise empty
  */
 record Absentee(String name, Address address, Evidence evidence, int seconds, int lossSize, Bytes meta) {
-    /** What shows that the absentee has ended. 0.9.0 reads a code as the cluster's size at which it counts as replaced. */
+    /** What shows that the absentee has ended. The codes are on the wire. */
     enum Evidence {
         NONE(Integer.MAX_VALUE),
         /** Its machine has refused a dial after the verdict. */
@@ -44,9 +44,6 @@ record Absentee(String name, Address address, Evidence evidence, int seconds, in
     }
 
     static final RequestType<byte[], byte[]> REQUEST = RequestType.of("hearsay.absentees");
-
-    /** Only 0.9.0 sends it, for failed members that a head count has replaced. They are as silent as the others. */
-    static final RequestType<byte[], byte[]> REPLACED = RequestType.of("hearsay.absentees.replaced");
 
     /** The count has one byte. Further absentees are left out, because one is enough to report a loss. */
     static final int MAX_COUNT = 255;

@@ -25,7 +25,7 @@ final class Briefings {
     /** The same among more than {@value Gossip#MAIL} members, where a deploy would otherwise open hundreds of links a second. */
     private static final int LARGE_FANOUT = 2;
 
-    /** For the replies that a start or a shutdown waits for. */
+    /** For the replies that a shutdown waits for. */
     private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
 
     private final FeatureContext context;
@@ -92,11 +92,6 @@ final class Briefings {
 
     private int fanout() {
         return context.loop().snapshot().live() > Gossip.MAIL ? LARGE_FANOUT : FANOUT;
-    }
-
-    /** Tells a member that is about to catch up with this one. */
-    CompletableFuture<Void> tell(String newcomer) {
-        return tell(List.of(newcomer), SHORT_TIMEOUT);
     }
 
     /** Tells the newest members, which may have missed the news at their join. */

@@ -310,21 +310,15 @@ public final class NodePresence implements Feature, UnlistedMembers {
         return briefings.tellNewest();
     }
 
-    /** Tells a newcomer who is absent. Completes when the newcomer knows, or after a second, and never fails. */
-    public CompletableFuture<Void> brief(String newcomer) {
-        return briefings.tell(newcomer);
-    }
-
-    /** Returns what {@link #brief} tells, for a newcomer's {@link #learn}. */
+    /** Returns who is absent, for a newcomer's {@link #learn}. */
     public byte[] briefing() {
         return Absentee.encode(briefings.content());
     }
 
-    /** Registers the handlers by which this member learns who is absent. Any thread. */
+    /** Registers the handler by which this member learns who is absent. Any thread. */
     public void answer(
             BiConsumer<RequestType<byte[], byte[]>, RequestHandler<byte[], CompletionStage<byte[]>>> register) {
         register.accept(Absentee.REQUEST, request -> learn(request.payload()));
-        register.accept(Absentee.REPLACED, request -> learn(request.payload()));
     }
 
     /** Takes the absentees that another member has named, in a later turn. Any thread. */

@@ -1,6 +1,5 @@
 package dev.hearsay.node.request;
 
-import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
@@ -124,11 +123,10 @@ final class Reunions {
         return !untold.isEmpty() && isBack(member) && untold.remove(member);
     }
 
-    /** Has a notice repeated if it fails. Members of 0.9.0 have no handler for it. */
+    /** Has a notice repeated if it fails. */
     void onTelling(String member, CompletableFuture<?> notice) {
         context.whenDone(notice, (none, failure) -> {
-            boolean lost = failure != null && !(Promises.cause(failure) instanceof NoHandlerException);
-            if (lost && context.loop().member(member) != null) {
+            if (failure != null && context.loop().member(member) != null) {
                 untold.add(member);
             }
         });

@@ -27,17 +27,14 @@ class StatusTest {
     }
 
     @Test
-    void aCutStatusIsRefusedUnlessItHasTheFormOfTheLastRelease() {
-        assertEquals(List.of(17), acceptedCuts(STATUS.encode(), Status::decode));
-        assertEquals(
-                new Status(Status.Kind.WAITING, 3, 4, 5, Status.Outlook.UNSTATED, false, Bytes.EMPTY),
-                Status.decode(bytes("02 00000003 00000004 0000000000000005")));
+    void aCutStatusIsRefused() {
+        assertEquals(List.of(), acceptedCuts(STATUS.encode(), Status::decode));
     }
 
     @Test
-    void kindOfALaterReleaseIsUnknown() {
+    void kindAndOutlookOfALaterReleaseAreUnknown() {
         assertEquals(
-                Status.Kind.UNKNOWN,
-                Status.decode(bytes("f0 00000003 00000001 0000000000000001")).kind());
+                new Status(Status.Kind.UNKNOWN, 3, 1, 1, Status.Outlook.UNSTATED, false, Bytes.EMPTY),
+                Status.decode(bytes("f0 00000003 00000001 .01 f0 00 00000000")));
     }
 }

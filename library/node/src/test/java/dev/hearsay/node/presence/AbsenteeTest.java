@@ -25,11 +25,10 @@ class AbsenteeTest {
         assertEquals(List.of(N2), Absentee.decode(Arrays.copyOf(BYTES, BYTES.length + 3)));
     }
 
-    /** 0.9.0 sends the size at which it counts the absentee as replaced, and 0 once it does. */
     @ParameterizedTest
     @CsvSource({"00000003, NONE", "00000000, NONE", "7ffffffe, REFUSED", "ffffffff, DROPPED"})
-    void headCountIsNoEvidence(String size, Evidence evidence) {
-        byte[] bytes = HexFormat.of().parseHex("0100026e32040a0000021f0a" + size + "00000e10");
+    void onlyTheKnownCodesAreEvidence(String code, Evidence evidence) {
+        byte[] bytes = HexFormat.of().parseHex("0100026e32040a0000021f0a" + code + "00000e10");
         assertEquals(List.of(new Absentee("n2", N2.address(), evidence, 3600)), Absentee.decode(bytes));
     }
 

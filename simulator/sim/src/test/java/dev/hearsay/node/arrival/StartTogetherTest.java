@@ -124,19 +124,6 @@ class StartTogetherTest {
         assertEquals(Outcome.READY, pool.start(0, "n0,n1").start(1, "n0,n1").outcome());
     }
 
-    /** 0.9.0 sends no payload, and reads the first 17 bytes of the answer. */
-    @SimulatedTest(nodes = 2, seeds = 1)
-    void questionOfTheLastReleaseIsNeverHeld(SimulatedClustersBuilder builder) {
-        Deployment pool = new Deployment(builder, Bootstrap.NEVER)
-                .start(0, "n0")
-                .start(1, "n0")
-                .after(5);
-        for (int poll = 0; poll < 2; poll++) {
-            var answer = pool.clusters.cluster(1).request("n0", Status.REQUEST, new byte[0]);
-            assertEquals(Status.Kind.FOUNDING.ordinal(), pool.clusters.await(answer, ofMillis(100))[0]);
-        }
-    }
-
     @SimulatedTest(nodes = 41, seeds = 1)
     void overloadedLatecomerKeepsWaitingForFewMembers(SimulatedClustersBuilder builder) {
         Deployment pool = new Deployment(builder, Bootstrap.NEVER);

@@ -168,7 +168,7 @@ class ClusterMergesTest {
                             .heal();
                 }),
                 merges("an operator's join", hosts -> hosts.two("n0", "n2").join(1, "n3")),
-                merges("a member without a lineage, as of Serf or 0.9.0", hosts -> {
+                merges("a member without a lineage, as of Serf", hosts -> {
                     hosts.two("n0", "n2");
                     ((ClusterFacade) hosts.pool.cluster(1))
                             .feature(NodeSharedState.class)

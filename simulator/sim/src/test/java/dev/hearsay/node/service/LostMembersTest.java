@@ -216,7 +216,7 @@ class LostMembersTest {
     void aNewcomerThatNobodyCanTellDeniesNothing() {
         start(2, 2);
         lose(Loss.DROPPED).run(ofHours(2)).crash(0);
-        // A member of 0.9.0 has no such handler.
+        // As at a member that has never doubted a failure.
         pool.cluster(1).feature(NodeServices.class).lastKnown.answers.close();
         restartBeside(0, 1);
         List<List<String>> heard = new ArrayList<>();
