@@ -207,9 +207,8 @@ public interface Partitions extends AutoCloseable {
 
         /**
          * Leaves out the members that are not {@linkplain dev.hearsay.api.ClusterMember#serving serving}, for a map that
-         * only routes. If none of the selected members serves, the map keeps them all. It also does while a member of a
-         * release without this setting runs, so that both name the same owners. {@link #build} refuses it beside callbacks
-         * or replicas, because a failed readiness probe must move no data.
+         * only routes. If none of the selected members serves, the map keeps them all. {@link #build} refuses it beside
+         * callbacks or replicas, because a failed readiness probe must move no data.
          */
         default Builder amongServing() {
             throw new UnsupportedOperationException("this builder cannot select serving members");

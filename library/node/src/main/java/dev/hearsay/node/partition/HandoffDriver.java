@@ -375,27 +375,22 @@ final class HandoffDriver implements HandoffOutbox {
     }
 
     @Override
-    public void give(long request, int partition, byte[] state, boolean repeated) {
+    public void give(long request, byte[] state, boolean repeated) {
         Take take = requireNonNull(takes.remove(request));
-        byte[] grant = grant(partition, state, take);
+        byte[] grant = grant(state, take);
         // The later pieces go in the turn of the first.
         var _ = (repeated && take.offset <= 0 ? routes.inTurn(grant) : CompletableFuture.completedFuture(grant))
                 .thenAccept(take.reply::complete);
     }
 
-    private byte[] grant(int partition, byte[] state, Take take) {
+    private static byte[] grant(byte[] state, Take take) {
         if (take.offset != Inventory.WHOLE) {
             return Pieces.reply(state, take.offset);
         }
         if (state.length > take.allowance) {
             return new BinaryWriter().u8(SIZE_ONLY).i32(state.length).toArray();
         }
-        // A member of 0.9.0 asks for the announced size in one reply.
-        boolean takerKnowsNoPieces = state.length > Pieces.MAX_WHOLE_BYTES;
-        if (takerKnowsNoPieces) {
-            log.discarded(partition, Discard.TOO_LARGE);
-        }
-        return BinaryWriter.tagged(Pieces.STATE, takerKnowsNoPieces ? Slot.NO_STATE : state);
+        return BinaryWriter.tagged(Pieces.STATE, state);
     }
 
     @Override

@@ -76,7 +76,6 @@ final class HandoffLog {
                 "see the exception in the log. Let onRelease catch what it can, and return the data for the next holder";
             case MERGE_FAILED ->
                 "see the exception in the log, and correct onConflict. The partition has kept its older copy";
-            case TOO_LARGE -> "finish the upgrade";
             default -> "";
         };
         if (!remedy.isEmpty()) {

@@ -43,7 +43,6 @@ interface HandoffOutbox {
         OUTRANKED(CONFLICT.reason),
         MERGE_FAILED("onConflict has failed"),
         RELEASE_FAILED("onRelease has failed"),
-        TOO_LARGE("the next owner runs an earlier release, which takes at most " + Pieces.MAX_WHOLE_BYTES + " bytes"),
         NO_HEIR("no other member takes part"),
         LEAVE_TIMEOUT(
                 "the graceful shutdown ran out of time. Check for slow callbacks and unreachable members, or raise the shutdown timeout and any leaveTimeout"),
@@ -72,7 +71,7 @@ interface HandoffOutbox {
     void contact(Address address);
 
     /** Answers a take, without the state if that is too large to travel. A repeated answer must wait until the links are free. */
-    void give(long request, int partition, byte[] state, boolean repeated);
+    void give(long request, byte[] state, boolean repeated);
 
     /**
      * Calls {@code onAcquire} with the first state, after {@code onConflict} has merged any others into it. Leads to

@@ -21,7 +21,7 @@ final class HoldsTag {
     private static final String UNREADY = "!unready";
     private static final String STARTING = "!starting";
 
-    /** The longest mark, for which room is reserved. 0.9.0 reads it as {@link #STARTING}. */
+    /** The longest mark, for which room is reserved. */
     private static final String BUILT = STARTING + "+";
 
     private HoldsTag() {}

@@ -104,7 +104,7 @@ final class LivePartitions implements Partitions {
         this.map = PartitionMap.of(
                 host.members().all(),
                 settings,
-                amongServing ? all -> ServingMembers.of(select(all), all, settings) : this::select);
+                amongServing ? all -> ServingMembers.of(select(all), settings) : this::select);
         this.nextRefresh = host.loop().nanoTime();
         this.handoff = handoff == null ? null : new HandoffDriver(host, handoff, map, node);
         this.requests = new KeyRequests(host, name, this::current);

@@ -369,7 +369,7 @@ final class Slot {
         move(State.RELEASED, State.DRAINING);
         released = bytes;
         for (int i = 0; i < takes.size(); i++) {
-            out.give(takes.get(i), partition, bytes, i > 0);
+            out.give(takes.get(i), bytes, i > 0);
         }
         takes.clear();
     }
@@ -382,7 +382,7 @@ final class Slot {
             return false;
         }
         if (is(State.RELEASED)) {
-            out.give(request, partition, released, taker != null);
+            out.give(request, released, taker != null);
         } else {
             takes.add(request);
             release(out);

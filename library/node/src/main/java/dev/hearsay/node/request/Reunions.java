@@ -3,7 +3,6 @@ package dev.hearsay.node.request;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
-import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Trailer;

@@ -232,30 +232,6 @@ class PublishedServingTest {
         }
     }
 
-    @SimulatedTest(nodes = 4, seeds = 1)
-    void bothReleasesNameTheSameOwnersEvenIfTheOldOneOnlyCalls(SimulatedClustersBuilder builder) {
-        try (var clusters =
-                LinkAccess.withoutServing(builder, i -> i == 0).together().start()) {
-            register(clusters);
-            clusters.await(clusters.cluster(0).services().deregister("ingest"), NEWS);
-            Partitions old =
-                    clusters.cluster(0).partitions().amongService("ingest").build();
-            Partitions ring = clusters.cluster(1)
-                    .partitions()
-                    .amongService("ingest")
-                    .amongServing()
-                    .build();
-
-            clusters.cluster(3).lifecycle().acceptTraffic(false);
-            clusters.run(ofSeconds(3));
-            assertEquals(old.map().version(), ring.map().version());
-
-            clusters.await(clusters.terminate(0), ofSeconds(30));
-            clusters.run(NEWS);
-            assertEquals(List.of("n1", "n2"), ring.map().members());
-        }
-    }
-
     @SimulatedTest(nodes = 1, seeds = 1)
     void mapWithDataCannotFollowIt(SimulatedClusters clusters) {
         for (Partitions.Builder withData : List.of(

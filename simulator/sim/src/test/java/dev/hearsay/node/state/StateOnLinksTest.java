@@ -88,7 +88,7 @@ class StateOnLinksTest {
 
     @Test
     void clusterAtRestSendsNoMoreThanWithStreams() {
-        long withStreams = bytesAtRest(LinkAccess.withoutStateLinks(SimulatedClusters.of(30), i -> true));
+        long withStreams = bytesAtRest(LinkAccess.withoutLinks(SimulatedClusters.of(30)));
         long withLinks = bytesAtRest(SimulatedClusters.of(30));
 
         // The two runs draw other partners.
@@ -126,12 +126,10 @@ class StateOnLinksTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"old seed, false", "old newcomer, true", "refused, false", "small buffers, true"})
+    @CsvSource({"refused, false", "small buffers, true"})
     void newcomerFetchesAndHandsOff(String obstacle, boolean fetchesOnLink) {
         SimulatedClustersBuilder builder = SimulatedClusters.of(2);
-        if (obstacle.startsWith("old")) {
-            LinkAccess.withoutStateLinks(builder, i -> i == (obstacle.equals("old seed") ? 0 : 1));
-        } else if (obstacle.equals("small buffers")) {
+        if (obstacle.equals("small buffers")) {
             builder.messages(MessageConfig.DEFAULTS.withMaxBytesInFlight(1_000).withMaxBufferedBytes(1_000));
         }
         pool = builder.start();

@@ -28,15 +28,9 @@ public final class LinkAccess {
         return builder;
     }
 
-    /** Makes some members announce that their maps cannot follow who serves. The predicate is asked at each start. */
-    public static SimulatedClustersBuilder withoutServing(SimulatedClustersBuilder builder, IntPredicate members) {
-        builder.withheld = node -> members.test(node) ? Set.of(Capability.SERVING) : Set.of();
-        return builder;
-    }
-
-    /** Makes some members ask for streams for shared state, as the last release does. */
-    public static SimulatedClustersBuilder withoutStateLinks(SimulatedClustersBuilder builder, IntPredicate members) {
-        builder.withheld = node -> members.test(node) ? Set.of(Capability.STATE_LINKS) : Set.of();
+    /** Makes all members announce no links, so that shared state takes streams. */
+    public static SimulatedClustersBuilder withoutLinks(SimulatedClustersBuilder builder) {
+        builder.withheld = node -> Set.of(Capability.LINKS);
         return builder;
     }
 

@@ -6,8 +6,6 @@ import dev.hearsay.core.state.spread.Carrier;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.link.Links;
-import dev.hearsay.wire.Capability;
-import dev.hearsay.wire.Trailer;
 import org.jspecify.annotations.Nullable;
 
 /** Lets the core's transfers of shared state use links, which start with the first transfer. On the loop. */
@@ -21,9 +19,7 @@ public final class StateTransfers implements Feature, Carrier {
 
     @Override
     public boolean carry(long stream, Member to, StateExchange request) {
-        // Members of 0.9.0 take these requests only on streams.
-        return Trailer.decode(to.meta()).capabilities().contains(Capability.STATE_LINKS)
-                && calls().send(stream, to, request);
+        return calls().send(stream, to, request);
     }
 
     /** Returns the receiver of the frames of shared state. */
