@@ -77,7 +77,7 @@
     - name: HEARSAY_ENCRYPT
       valueFrom: {secretKeyRef: {name: {{ .Values.encrypt.existingSecret | default $name | quote }}, key: key}}
     {{- else if not (.Values.tls).existingSecret }}
-    {{- /* Unlike HEARSAY_ENCRYPT=none, this also suits an image of 0.9.0. */}}
+    {{- /* Unlike HEARSAY_ENCRYPT=none, this yields to a key from elsewhere. */}}
     - name: HEARSAY_ALLOW_UNENCRYPTED
       value: "true"
     {{- end }}

@@ -24,7 +24,7 @@ public enum Confinement {
     /** The member listens on loopback, and meets only members that announce a loopback address. */
     LOOPBACK;
 
-    /** Does what the key {@code none} does. Release 0.9.0 refuses that key, but ignores this variable. */
+    /** Does what the key {@code none} does, unless the member has a key. */
     public static final String VARIABLE = "HEARSAY_ALLOW_UNENCRYPTED";
 
     private static final String REMEDIES = "Set 'encrypt' to a key from 'hearsay keygen', the same on all members."

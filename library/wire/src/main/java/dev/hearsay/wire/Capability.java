@@ -47,16 +47,16 @@ public enum Capability {
     /** It relays links between other members, and accepts relayed links unless its certificates bind names. */
     TUNNELS("tunnels"),
 
-    /** It passes on a batch whose route has more than 32 members. Only members of 0.9.0 ask. */
+    /** It passes on a batch whose route has more than 32 members. No member asks, but the constant keeps its bit. */
     LONG_ROUTES("long-routes"),
 
     /** See {@link Peers.Ability#WAVES}. */
     WAVES("waves"),
 
-    /** It answers requests about shared state on links. */
+    /** It answers requests about shared state on links. Only members of 0.10.0 ask. */
     STATE_LINKS("state-links"),
 
-    /** Its maps of partitions can follow {@link Trailer#NOT_SERVING}. Members of 0.9.0 cannot. */
+    /** Its maps of partitions can follow {@link Trailer#NOT_SERVING}, and it takes turns at locks. Only members of 0.10.0 ask. */
     SERVING("serving");
 
     private static final Set<Capability> OURS =

@@ -74,17 +74,6 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
     private static final int TCP_VERSION = 7;
     private static final int SHUTDOWN_VERSION = 10;
 
-    /**
-     * What a set with {@link Capability#LEASES} but without the first of these stands for. Members of 0.9.0 write
-     * this short form behind long tags.
-     */
-    private static final Set<Capability> IMPLIED = EnumSet.of(
-            Capability.EXTENSION_FRAMES,
-            Capability.TICKETS,
-            Capability.TUNNELS,
-            Capability.LONG_ROUTES,
-            Capability.WAVES);
-
     private static final Trailer NONE = new Trailer(Collections.emptySet(), 0);
 
     /** Creates the trailer of a member that announces no restart. */
@@ -313,9 +302,6 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
             if (at < to && (u8(meta, at) & 1 << capability.ordinal() % Byte.SIZE) != 0) {
                 found.add(capability);
             }
-        }
-        if (found.contains(Capability.LEASES) && !found.contains(Capability.EXTENSION_FRAMES)) {
-            found.addAll(IMPLIED);
         }
     }
 

@@ -58,12 +58,9 @@ class TrailerTest {
         }
     }
 
+    /** Without the two highest bits, a member of 0.10.0 would compute other owners, and take no turns. */
     @Test
-    void the_short_form_of_capabilities_is_read_but_not_written() {
-        assertEquals(decode(WEB + "48530102ef1e"), decode(WEB + "48530101ee"));
-        assertTrue(Tags.encode(Map.of("k", "x".repeat(480)), Capability.ours())
-                .hex()
-                .endsWith("48530102ef7e"));
+    void a_member_announces_what_the_last_release_looks_for() {
         assertEquals(
                 "ff80" + "48530102ef7e",
                 Tags.encode(Map.of(), Capability.ours()).toString());

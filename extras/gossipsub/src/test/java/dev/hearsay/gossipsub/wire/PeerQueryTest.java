@@ -12,7 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The bytes that 0.9.0 sends and reads. */
+/** The bytes that peers of other releases send and read. */
 class PeerQueryTest {
     private static final String QUESTION = "070a050801120174";
     private static final String ANSWER = "111a0f220d0a017412080a03000161120172";

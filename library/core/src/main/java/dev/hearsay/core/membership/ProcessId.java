@@ -3,8 +3,8 @@ package dev.hearsay.core.membership;
 /**
  * Tells the processes of one member apart. Each announces a random number in its metadata.
  *
- * <p>Serf, memberlist and members of 0.9.0 whose tags leave no room announce none. For those, this class alone guesses
- * from the incarnation, which also rises at a refutation and at a change of tags.
+ * <p>Serf and memberlist announce none. For those, this class alone guesses from the incarnation, which also rises at a
+ * refutation and at a change of tags.
  *
  * @param number what the process announces; 0 for none
  * @param incarnation at which it was seen

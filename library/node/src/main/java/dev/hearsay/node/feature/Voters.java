@@ -62,7 +62,7 @@ public record Voters(List<String> names, String group, Duration maxTerm, int dig
     }
 
     private static Voters of(List<String> names, String group, Duration maxTerm) {
-        // The defaults are left out, because members of 0.9.0 must compute the same digest.
+        // The digest is on the wire, where it leaves out the defaults.
         String extras = group.isEmpty() && maxTerm.equals(Leases.TERM) ? "" : ",," + group + "," + maxTerm.toNanos();
         return new Voters(names, group, maxTerm, names.isEmpty() ? 0 : checksum(String.join(",", names) + extras));
     }

@@ -1,8 +1,5 @@
 package dev.hearsay.node.runtime;
 
-import dev.hearsay.core.Bytes;
-import dev.hearsay.wire.Tags;
-import dev.hearsay.wire.Trailer;
 import java.util.Locale;
 import java.util.Map;
 
@@ -23,11 +20,6 @@ public record Locality(String region, String zone) implements Comparable<Localit
 
     private static String tag(Map<String, String> tags, String key) {
         return tags.getOrDefault(key, "").strip().toLowerCase(Locale.ROOT);
-    }
-
-    /** Returns the locality that a member's topics follow. A member of 0.9.0 whose tags leave no room for its process id follows none. */
-    public static Locality announced(Bytes meta) {
-        return Trailer.process(meta) != 0 ? of(Tags.decode(meta)) : UNKNOWN;
     }
 
     public boolean isKnown() {

@@ -223,7 +223,7 @@ final class BroadcastTree {
                 parent.onLazy(edge);
                 confirm(edge);
             }
-            case GRAFT -> edge.onGraft(head, body);
+            case GRAFT -> edge.onGraft(head);
             case PRUNE -> edge.onPrune();
             case PUSHING -> onPushing(edge, head);
             case GOSSIP -> onGossip(edge, head, Batch.of(body));

@@ -18,6 +18,7 @@ import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.runtime.Members;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.wire.Capability;
+import dev.hearsay.wire.Tags;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -151,7 +152,7 @@ public final class Directory {
 
     Locality locality(String name) {
         Member member = loop.member(name);
-        return member == null ? Locality.UNKNOWN : Locality.announced(member.meta());
+        return member == null ? Locality.UNKNOWN : Locality.of(Tags.decode(member.meta()));
     }
 
     NodePresence presence() {

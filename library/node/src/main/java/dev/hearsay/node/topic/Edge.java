@@ -17,7 +17,7 @@ final class Edge {
 
     private static final byte[] NO_BODY = {};
 
-    /** The body of a graft, whose lowest bit asks for batches. */
+    /** The body of a graft. Without it, a member of 0.10.0 pushes no batches. */
     private static final byte[] TAKES_BATCHES = {1};
 
     private final TopicContext context;
@@ -43,7 +43,6 @@ final class Edge {
     /** The next message to push; 0 while the edge is lazy. */
     private long cursor;
 
-    private boolean takesBatches;
     private long graftedFrom;
     private long liveFrom;
 
@@ -134,8 +133,7 @@ final class Edge {
         }
     }
 
-    void onGraft(TopicHead head, byte[] body) {
-        takesBatches = body.length > 0 && (body[0] & TAKES_BATCHES[0]) != 0;
+    void onGraft(TopicHead head) {
         if (log.started()) {
             liveFrom = head.sequence() == 0 ? log.firstSince(head.detail()) : 0;
             cursor = head.sequence() == 0 ? log.historyBefore(liveFrom) : head.sequence();
@@ -205,9 +203,7 @@ final class Edge {
         }
         MessageLog.Kept kept = log.get(cursor);
         long sequence = cursor;
-        int index = kept.index(sequence);
-        Batch batch =
-                takesBatches ? kept.batch().from(index) : Batch.of(kept.batch().payload(index));
+        Batch batch = kept.batch().from(kept.index(sequence));
         cursor += batch.count();
         if (sequence < backlogEnd) {
             onCatchingUp.run();

@@ -29,7 +29,7 @@ record TopicHead(Type type, StreamId stream, long first, long next, long sequenc
         PUSHING,
         /** The body is the message with the sequence. The detail is its age. */
         GOSSIP,
-        /** Like a gossip, with a {@link Batch} from the sequence on. Only for a member whose graft has asked for it. */
+        /** Like a gossip, with a {@link Batch} from the sequence on. */
         BATCH
     }
 

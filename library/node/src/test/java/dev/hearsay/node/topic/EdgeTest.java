@@ -47,19 +47,19 @@ class EdgeTest {
         return frames;
     }
 
-    private void graft(long from, byte[] body) {
-        edge.onGraft(new TopicHead(TopicHead.Type.GRAFT, STREAM, 1, from, from, 0, 0), body);
+    private void graft(long from) {
+        edge.onGraft(new TopicHead(TopicHead.Type.GRAFT, STREAM, 1, from, from, 0, 0));
     }
 
     @Test
-    void onlyAChildThatAsksForBatchesGetsThem() {
+    void aGraftInsideABatchGetsTheRestOfIt() {
         log.restartAt(1, 0);
         log.append(THREE, 0);
         log.append(THREE, 0);
-        graft(2, new byte[] {1});
+        graft(2);
         assertEquals(List.of("PUSHING 2", "BATCH 2", "BATCH 4"), frames());
-        graft(3, Frame.EMPTY);
-        assertEquals(List.of("PUSHING 3", "GOSSIP 3", "GOSSIP 4", "GOSSIP 5", "GOSSIP 6"), frames());
+        graft(3);
+        assertEquals(List.of("PUSHING 3", "GOSSIP 3", "BATCH 4"), frames());
     }
 
     /** A child that has pruned and grafted again may lack what was pushed, and takes a later start for a gap. */
@@ -67,7 +67,7 @@ class EdgeTest {
     void pushingSkipsOnlyWhatTheLogHasLost() {
         log.restartAt(1, 0);
         log.append(LONG_MESSAGE, 0);
-        graft(1, Frame.EMPTY);
+        graft(1);
         assertEquals(List.of("PUSHING 1", "GOSSIP 1"), frames());
         log.append(LONG_MESSAGE, 0);
         assertEquals(List.of("PUSHING 1", "GOSSIP 2"), frames());

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Members that ask for no batches relay and confirm a batch message by message. */
+/** A batch can arrive, be read and be confirmed in parts. */
 class MessageLogTest {
     private static final Batch THREE = Batch.of(List.of(new byte[] {1}, new byte[] {2}, new byte[] {3}));
 

@@ -74,7 +74,7 @@ public final class ConfirmQueue {
         }
 
         void add(Entry entry) {
-            // Keeps the order of a register's write: a full member of 0.9.0 needs its tombstones first.
+            // Keeps the order of the writes, in which a deletion may make room for a later value.
             Entry before = entries.remove(entry.id());
             entries.put(entry.id(), entry);
             bytes += entry.bytes() - (before == null ? 0 : before.bytes());

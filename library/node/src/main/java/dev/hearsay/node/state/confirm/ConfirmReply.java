@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param members the names in the sender's {@link Confirmers}, if the request had another digest
  * @param entries the sender's version of the wanted key, if it has one
- * @param spreads whether the sender spreads the request's entries in the writer's place. One of 0.9.0 never does
+ * @param spreads whether the sender spreads the request's entries in the writer's place
  */
 record ConfirmReply(Standing standing, List<String> members, List<Entry> entries, boolean spreads) {
     static ConfirmReply of(Standing standing) {

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Where a store's entries come from. The store keeps it as one set of numbers, which release 0.9.0 reads as writers and
- * drops. A writer is odd, and the lowest three bits tell the even numbers apart.
+ * Where a store's entries come from. The store keeps it as one set of numbers. A writer is odd, and the lowest three bits
+ * tell the even numbers apart. Files of releases up to 0.9.0 have only writers.
  *
  * @param writers the processes of this node whose writes may exist nowhere else
  * @param horizon the stamp up to which tombstones were dropped, rounded down
