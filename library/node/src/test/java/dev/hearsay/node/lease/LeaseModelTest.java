@@ -18,11 +18,7 @@ class LeaseModelTest {
     Path folder;
 
     @ParameterizedTest
-    @CsvSource({
-        "leases.pml, -DEXCLUSION",
-        "leases.pml, -DTOKENS",
-        "lists.pml, -DEXCLUSION",
-        "lists.pml, -DLONGER_TERM"
+    @CsvSource({"leases.pml, -DEXCLUSION", "leases.pml, -DTOKENS", "lists.pml, -DEXCLUSION", "lists.pml, -DLONGER_TERM"
     })
     void noStateBreaksAPromise(String model, String check) throws Exception {
         String report = new Spin(folder).search(model, "-O1", check);

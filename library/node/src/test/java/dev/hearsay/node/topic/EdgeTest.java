@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.api.message.MessageConfig;
-import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.HeapBudget;
 import dev.hearsay.node.runtime.NodeLoop;

@@ -15,7 +15,6 @@ import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.ServiceInstance;
-import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import dev.hearsay.sim.junit.SimulatedTest;
