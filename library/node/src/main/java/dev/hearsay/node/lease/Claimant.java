@@ -447,22 +447,22 @@ final class Claimant {
 
     void onMessage(String from, OfClaims message, Time now, LeaseOutbox out) {
         meet(from, out);
-        if (message instanceof Ask ask) {
-            send(from, vote(from, ask), out);
-        } else if (message instanceof Answer answer) {
-            onAnswer(from, answer, now, out);
-        } else if (message instanceof Drop drop) {
-            forget(from, drop.attempt(), now, out);
-            forgetWish(from, drop.attempt(), now, out);
-        } else if (!members.contains(from)) {
+        switch (message) {
+            case Ask ask -> send(from, vote(from, ask), out);
+            case Answer answer -> onAnswer(from, answer, now, out);
+            case Drop drop -> {
+                forget(from, drop.attempt(), now, out);
+                forgetWish(from, drop.attempt(), now, out);
+            }
             // Nothing would end its claims. They are exchanged when it counts as live again.
-            return;
-        } else if (message instanceof Held claim && !onHeld(from, claim, now, out)) {
-            sync(from, false, out);
-        } else if (message instanceof Want want) {
-            onWant(from, want);
-        } else if (message instanceof Sync sync) {
-            onSync(from, sync, now, out);
+            case Held _, Want _, Sync _ when !members.contains(from) -> {}
+            case Held claim -> {
+                if (!onHeld(from, claim, now, out)) {
+                    sync(from, false, out);
+                }
+            }
+            case Want want -> onWant(from, want);
+            case Sync sync -> onSync(from, sync, now, out);
         }
     }
 

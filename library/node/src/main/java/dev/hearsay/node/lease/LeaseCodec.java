@@ -49,54 +49,50 @@ final class LeaseCodec {
     }
 
     private static void write(LeaseMessage message, BinaryWriter out) {
-        if (message instanceof Propose m) {
-            boolean usual = m.term() == Voter.TERM;
-            // The wire has one type for the default term, and another that names a term.
-            out.u8(usual ? 0 : 11).flag(m.renews()).i32(m.voters()).text(m.name());
-            out.i64(m.attempt(), m.token(), m.sent());
-            if (!usual) {
-                out.i64(m.term());
+        switch (message) {
+            case Propose m -> {
+                boolean usual = m.term() == Voter.TERM;
+                // The wire has one type for the default term, and another that names a term.
+                out.u8(usual ? 0 : 11).flag(m.renews()).i32(m.voters()).text(m.name());
+                out.i64(m.attempt(), m.token(), m.sent());
+                if (!usual) {
+                    out.i64(m.term());
+                }
+                if (!m.renews()) {
+                    out.i64(m.place().ticket()).u16(m.place().graceMillis());
+                }
             }
-            if (!m.renews()) {
-                out.i64(m.place().ticket()).u16(m.place().graceMillis());
+            case Vote m -> {
+                out.u8(1).i64(m.attempt(), m.sent()).ordinal(m.verdict());
+                out.i64(m.waitNanos(), m.tokens().floor(), m.tokens().ceiling());
             }
-        } else if (message instanceof Vote m) {
-            out.u8(1).i64(m.attempt(), m.sent()).ordinal(m.verdict());
-            out.i64(m.waitNanos(), m.tokens().floor(), m.tokens().ceiling());
-        } else if (message instanceof Release m) {
-            out.u8(2).text(m.name()).i64(m.attempt());
-        } else if (message instanceof Freed m) {
-            out.u8(3).text(m.name());
-        } else if (message instanceof Survey m) {
-            out.u8(4).i64(m.id()).i32(m.voters()).text(m.name());
-        } else if (message instanceof Report m) {
-            out.u8(5).i64(m.id()).ordinal(m.verdict());
-            out.i64(m.tokens().floor(), m.tokens().ceiling());
-            out.list(U16, m.leases(), lease -> writeLease(lease, out));
-        } else if (message instanceof Ask m) {
-            out.u8(6).i64(m.attempt(), m.token()).list(U16, m.names(), out::text);
-        } else if (message instanceof Answer m) {
-            out.u8(7).i64(m.attempt()).ordinal(m.verdict()).i64(m.token());
-        } else if (message instanceof Held m) {
-            writeHeld(m, out.u8(8));
-        } else if (message instanceof Drop m) {
-            out.u8(9).i64(m.attempt());
-        } else if (message instanceof Sync m) {
-            out.u8(10).flag(m.wantsReply()).list(U16, m.claims(), claim -> writeHeld(claim, out));
-        } else if (message instanceof Settled m) {
-            out.u8(12).i64(m.attempt());
-        } else if (message instanceof Fetch m) {
-            writeRequest(m.request(), out.u8(13));
-        } else if (message instanceof Fetched m) {
-            out.u8(14).i64(m.reply().id()).i32(m.reply().process());
-            out.optional(m.reply().page(), page -> writePage(page, out));
-        } else if (message instanceof Turn m) {
-            out.u8(15).text(m.name()).i64(m.tokens().floor(), m.tokens().ceiling());
-        } else if (message instanceof Want m) {
-            out.u8(16).i64(m.id(), m.ticket()).u16(m.graceMillis()).list(U16, m.names(), out::text);
-        } else if (message instanceof Marked m) {
-            write(m.unmarked(), out);
-            out.i32(m.mark().process()).i64(m.mark().sum());
+            case Release m -> out.u8(2).text(m.name()).i64(m.attempt());
+            case Freed m -> out.u8(3).text(m.name());
+            case Survey m -> out.u8(4).i64(m.id()).i32(m.voters()).text(m.name());
+            case Report m -> {
+                out.u8(5).i64(m.id()).ordinal(m.verdict());
+                out.i64(m.tokens().floor(), m.tokens().ceiling());
+                out.list(U16, m.leases(), lease -> writeLease(lease, out));
+            }
+            case Ask m -> out.u8(6).i64(m.attempt(), m.token()).list(U16, m.names(), out::text);
+            case Answer m -> out.u8(7).i64(m.attempt()).ordinal(m.verdict()).i64(m.token());
+            case Held m -> writeHeld(m, out.u8(8));
+            case Drop m -> out.u8(9).i64(m.attempt());
+            case Sync m -> out.u8(10).flag(m.wantsReply()).list(U16, m.claims(), claim -> writeHeld(claim, out));
+            case Settled m -> out.u8(12).i64(m.attempt());
+            case Fetch m -> writeRequest(m.request(), out.u8(13));
+            case Fetched m -> {
+                out.u8(14).i64(m.reply().id()).i32(m.reply().process());
+                out.optional(m.reply().page(), page -> writePage(page, out));
+            }
+            case Turn m ->
+                out.u8(15).text(m.name()).i64(m.tokens().floor(), m.tokens().ceiling());
+            case Want m ->
+                out.u8(16).i64(m.id(), m.ticket()).u16(m.graceMillis()).list(U16, m.names(), out::text);
+            case Marked m -> {
+                write(m.unmarked(), out);
+                out.i32(m.mark().process()).i64(m.mark().sum());
+            }
         }
     }
 

@@ -121,10 +121,7 @@ final class LeaseLinks implements Links.Receiver {
         if (message instanceof LeaseMessage.OfClaims && !link.admitInOrder(Frame.Kind.LEASE)) {
             return;
         }
-        boolean asks = message instanceof LeaseMessage.Propose
-                || message instanceof LeaseMessage.Survey
-                || message instanceof LeaseMessage.Fetch;
-        arrivedOn = asks ? link : null;
+        arrivedOn = message.asks() ? link : null;
         try {
             onMessage.accept(link.member(), received);
         } finally {

@@ -12,6 +12,15 @@ sealed interface LeaseMessage {
         return this;
     }
 
+    /** Returns whether the receiver answers at once, and by any link. */
+    default boolean asks() {
+        return switch (this) {
+            case Propose _, Survey _, Fetch _ -> true;
+            case Vote _, Release _, Freed _, Turn _, Report _, Settled _, Fetched _, OfClaims _ -> false;
+            case Marked marked -> marked.unmarked().asks();
+        };
+    }
+
     /** A message about leases. These may be lost, late, repeated and out of order. */
     sealed interface OfLeases extends LeaseMessage {}
 

@@ -30,23 +30,20 @@ final class LeaseProtocol {
     }
 
     void onMessage(String from, LeaseMessage message, Time now, LeaseOutbox out) {
-        if (message instanceof LeaseMessage.Propose proposal) {
-            voter.onPropose(from, proposal, now, out);
-        } else if (message instanceof LeaseMessage.Vote vote) {
-            candidate.onVote(from, vote, now, out);
-        } else if (message instanceof LeaseMessage.Release release) {
-            voter.onRelease(from, release, now, out);
-        } else if (message instanceof LeaseMessage.Freed freed) {
-            candidate.onFreed(freed.name(), now, out);
-        } else if (message instanceof LeaseMessage.Turn turn) {
-            candidate.onTurn(from, turn, now, out);
-        } else if (message instanceof LeaseMessage.Survey survey) {
-            voter.onSurvey(from, survey, candidate.holdsAny(), now, out);
-        } else if (message instanceof LeaseMessage.Report report) {
-            surveys.onReport(from, report, out);
-            guard.onReport(from, report, now);
-        } else if (message instanceof LeaseMessage.OfClaims ofClaims) {
-            claimant.onMessage(from, ofClaims, now, out);
+        switch (message) {
+            case LeaseMessage.Propose proposal -> voter.onPropose(from, proposal, now, out);
+            case LeaseMessage.Vote vote -> candidate.onVote(from, vote, now, out);
+            case LeaseMessage.Release release -> voter.onRelease(from, release, now, out);
+            case LeaseMessage.Freed freed -> candidate.onFreed(freed.name(), now, out);
+            case LeaseMessage.Turn turn -> candidate.onTurn(from, turn, now, out);
+            case LeaseMessage.Survey survey -> voter.onSurvey(from, survey, candidate.holdsAny(), now, out);
+            case LeaseMessage.Report report -> {
+                surveys.onReport(from, report, out);
+                guard.onReport(from, report, now);
+            }
+            case LeaseMessage.OfClaims ofClaims -> claimant.onMessage(from, ofClaims, now, out);
+            // Visibility has handled these.
+            case LeaseMessage.Marked _, LeaseMessage.Settled _, LeaseMessage.Fetch _, LeaseMessage.Fetched _ -> {}
         }
     }
 

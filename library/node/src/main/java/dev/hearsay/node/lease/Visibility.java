@@ -2,17 +2,25 @@ package dev.hearsay.node.lease;
 
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.lease.LeaseMessage.Answer;
+import dev.hearsay.node.lease.LeaseMessage.Ask;
 import dev.hearsay.node.lease.LeaseMessage.Drop;
 import dev.hearsay.node.lease.LeaseMessage.Fetch;
 import dev.hearsay.node.lease.LeaseMessage.Fetched;
+import dev.hearsay.node.lease.LeaseMessage.Freed;
+import dev.hearsay.node.lease.LeaseMessage.Held;
 import dev.hearsay.node.lease.LeaseMessage.Marked;
+import dev.hearsay.node.lease.LeaseMessage.OfClaims;
+import dev.hearsay.node.lease.LeaseMessage.OfLeases;
 import dev.hearsay.node.lease.LeaseMessage.Propose;
 import dev.hearsay.node.lease.LeaseMessage.Release;
 import dev.hearsay.node.lease.LeaseMessage.Report;
 import dev.hearsay.node.lease.LeaseMessage.Settled;
 import dev.hearsay.node.lease.LeaseMessage.Survey;
+import dev.hearsay.node.lease.LeaseMessage.Sync;
+import dev.hearsay.node.lease.LeaseMessage.Turn;
 import dev.hearsay.node.lease.LeaseMessage.Verdict;
 import dev.hearsay.node.lease.LeaseMessage.Vote;
+import dev.hearsay.node.lease.LeaseMessage.Want;
 import dev.hearsay.node.lease.ReleasedWrites.Scope;
 import dev.hearsay.node.state.transfer.StateFetches;
 import dev.hearsay.node.state.transfer.StateFetches.Mark;
@@ -74,17 +82,19 @@ final class Visibility {
      * @param endsGrant whether it gives back a lock that the application has held, as opposed to an attempt
      */
     void send(String member, LeaseMessage message, boolean endsGrant) {
-        Mark mark = Mark.EMPTY;
-        if (message instanceof Vote vote && vote.verdict() == Verdict.AGREED) {
-            mark = released.markVote(proposed, member, vote.attempt());
-        } else if (message instanceof Answer answer && answer.verdict() == Verdict.AGREED) {
-            // A claim waits for every voter, and must not wait for a first fetch. The ready voters have the releasers'
-            // writes.
-            Mark recent = fetches.markOfRecent();
-            mark = recent != null ? recent : released.markVote(Scope.CLAIMS, member, answer.attempt());
-        } else if (endsGrant || message instanceof Report) {
-            mark = fetches.mark();
-        }
+        Mark mark = switch (message) {
+            case Vote vote when vote.verdict() == Verdict.AGREED -> released.markVote(proposed, member, vote.attempt());
+            case Answer answer
+            when answer.verdict() == Verdict.AGREED -> {
+                // A claim waits for every voter, and must not wait for a first fetch. The ready voters have the
+                // releasers' writes.
+                Mark recent = fetches.markOfRecent();
+                yield recent != null ? recent : released.markVote(Scope.CLAIMS, member, answer.attempt());
+            }
+            case Report _ -> fetches.mark();
+            case OfLeases _, OfClaims _, Marked _, Settled _, Fetch _, Fetched _ ->
+                endsGrant ? fetches.mark() : Mark.EMPTY;
+        };
         send.accept(member, Marked.of(message, mark));
     }
 
@@ -92,26 +102,26 @@ final class Visibility {
     void onMessage(String from, LeaseMessage received, Consumer<LeaseMessage> protocol) {
         LeaseMessage message = received.unmarked();
         Mark mark = received instanceof Marked marked ? marked.mark() : Mark.EMPTY;
-        if (message instanceof Propose proposal) {
-            proposed = Scope.of(proposal.name());
-        } else if (message instanceof Release release) {
-            released.fetch(Scope.of(release.name()), from, mark, () -> true);
-        } else if (message instanceof Drop) {
-            released.fetch(Scope.CLAIMS, from, mark, () -> votesOnClaims.test(from));
-        } else if (message instanceof Survey survey && arrival.objects(from, survey)) {
-            return;
-        } else if (message instanceof Report report && arrival.onReport(from, report)) {
-            released.fetch(Scope.ALL_LEASES, from, mark, () -> true);
-        } else if (message instanceof Vote vote && vote.verdict() == Verdict.AGREED) {
-            votes.onAgreed(from, vote.attempt(), mark);
-        } else if (message instanceof Answer answer && answer.verdict() == Verdict.AGREED) {
-            votes.onAgreed(from, answer.attempt(), mark);
-        } else if (message instanceof Settled settled) {
-            votes.onAgreed(from, settled.attempt(), mark);
-        } else if (message instanceof Fetch fetch) {
-            fetches.answer(fetch.request(), reply -> send.accept(from, new Fetched(reply)));
-        } else if (message instanceof Fetched fetched) {
-            fetches.onReply(from, fetched.reply());
+        switch (message) {
+            case Propose proposal -> proposed = Scope.of(proposal.name());
+            case Release release -> released.fetch(Scope.of(release.name()), from, mark, () -> true);
+            case Drop _ -> released.fetch(Scope.CLAIMS, from, mark, () -> votesOnClaims.test(from));
+            case Survey survey -> {
+                if (arrival.objects(from, survey)) {
+                    return;
+                }
+            }
+            case Report report -> {
+                if (arrival.onReport(from, report)) {
+                    released.fetch(Scope.ALL_LEASES, from, mark, () -> true);
+                }
+            }
+            case Vote vote when vote.verdict() == Verdict.AGREED -> votes.onAgreed(from, vote.attempt(), mark);
+            case Answer answer when answer.verdict() == Verdict.AGREED -> votes.onAgreed(from, answer.attempt(), mark);
+            case Settled settled -> votes.onAgreed(from, settled.attempt(), mark);
+            case Fetch fetch -> fetches.answer(fetch.request(), reply -> send.accept(from, new Fetched(reply)));
+            case Fetched fetched -> fetches.onReply(from, fetched.reply());
+            case Vote _, Answer _, Freed _, Turn _, Ask _, Held _, Want _, Sync _, Marked _ -> {}
         }
         protocol.accept(message);
     }

@@ -270,13 +270,15 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     @Override
     public void onEvents(List<Event> events) {
         for (Event event : events) {
-            if (event instanceof Event.MemberEvent) {
-                onMembersChanged();
-            } else if (event instanceof Event.LocalPause pause) {
-                host.loop().execute(() -> openHandoffs().forEach(handoff -> handoff.onPause(pause.nanos())));
-            } else if (event instanceof Event.ReachChanged changed) {
-                boolean alone = changed.reach() == Reach.ALONE;
-                host.loop().execute(() -> openHandoffs().forEach(handoff -> handoff.onAlone(alone)));
+            switch (event) {
+                case Event.MemberEvent _ -> onMembersChanged();
+                case Event.LocalPause pause ->
+                    host.loop().execute(() -> openHandoffs().forEach(handoff -> handoff.onPause(pause.nanos())));
+                case Event.ReachChanged changed -> {
+                    boolean alone = changed.reach() == Reach.ALONE;
+                    host.loop().execute(() -> openHandoffs().forEach(handoff -> handoff.onAlone(alone)));
+                }
+                default -> {}
             }
         }
     }

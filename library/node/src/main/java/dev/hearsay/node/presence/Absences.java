@@ -53,16 +53,19 @@ final class Absences {
                         .count();
         for (Event.MemberEvent event : events) {
             Member member = event.member();
-            if (event instanceof Event.MemberReaped || member.state() == MemberState.LEFT) {
-                forget(member.name());
-            } else if (event instanceof Event.MemberJoined || member.state() == MemberState.ALIVE) {
-                if (byName.remove(member.name()) == null && event instanceof Event.MemberJoined) {
-                    closeLosses(live, now);
+            switch (event) {
+                case Event.MemberReaped _ -> forget(member.name());
+                case Event.MemberEvent _ when member.state() == MemberState.LEFT -> forget(member.name());
+                case Event.MemberJoined _ -> {
+                    if (byName.remove(member.name()) == null) {
+                        closeLosses(live, now);
+                    }
                 }
-            } else if (event instanceof Event.MemberSuspected) {
-                onSilent(member, State.SUSPECTED, before, now);
-            } else if (event instanceof Event.MemberFailed || event instanceof Event.MemberDamped) {
-                onSilent(member, State.FAILED, before, now);
+                case Event.MemberEvent _ when member.state() == MemberState.ALIVE -> byName.remove(member.name());
+                case Event.MemberSuspected _ -> onSilent(member, State.SUSPECTED, before, now);
+                case Event.MemberFailed _, Event.MemberDamped _ -> onSilent(member, State.FAILED, before, now);
+                case Event.MemberUpdated _, Event.MemberRefuted _, Event.MemberLeaving _, Event.MemberLeft _ -> {}
+                case Event.NameConflict _, Event.NameLost _ -> {}
             }
         }
     }

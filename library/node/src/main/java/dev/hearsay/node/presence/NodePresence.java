@@ -340,12 +340,14 @@ public final class NodePresence implements Feature, UnlistedMembers {
     public void onEvents(List<Event> events) {
         List<Event.MemberEvent> changes = new ArrayList<>();
         for (Event event : events) {
-            if (event instanceof Event.ReachChanged reach) {
-                doubts.onReach(reach.reach() == Reach.ALONE);
-            } else if (event instanceof Event.MemberEvent change) {
-                changes.add(change);
-                absentees.onListed(change.member().name());
-                reviewDials(change);
+            switch (event) {
+                case Event.ReachChanged reach -> doubts.onReach(reach.reach() == Reach.ALONE);
+                case Event.MemberEvent change -> {
+                    changes.add(change);
+                    absentees.onListed(change.member().name());
+                    reviewDials(change);
+                }
+                default -> {}
             }
         }
         if (!changes.isEmpty()) {

@@ -57,11 +57,13 @@ final class Reunions {
 
     void onEvents(List<Event> events) {
         for (Event event : events) {
-            if (event instanceof Event.MemberFailed failed) {
-                onGivenUp(failed.member());
-            } else if (event instanceof Event.MemberReaped reaped) {
-                untold.remove(reaped.member().name());
-                onCompared(reaped.member().name());
+            switch (event) {
+                case Event.MemberFailed failed -> onGivenUp(failed.member());
+                case Event.MemberReaped reaped -> {
+                    untold.remove(reaped.member().name());
+                    onCompared(reaped.member().name());
+                }
+                default -> {}
             }
         }
     }
