@@ -59,11 +59,8 @@ class Workload:
 
 
 class Clients:
-    def __init__(
-        self, workload: Workload, process: str, host: Host, application: bool, earlier: bool, seed: float
-    ) -> None:
+    def __init__(self, workload: Workload, process: str, host: Host, application: bool, seed: float) -> None:
         self.workload, self.process, self.host, self.application = workload, process, host, application
-        self.earlier = earlier  # Whether the process runs the earlier release.
         self.random = random.Random(seed)
         self.listening, self.ready, self.gone = threading.Event(), threading.Event(), threading.Event()
         self.writing, self.publishing = threading.Lock(), threading.Lock()
@@ -153,7 +150,7 @@ class Clients:
         elif status == 200 and kind != "call":
             answer = None
         outcome = "ok" if status == 200 else "failed" if status in NO_EFFECT else "unknown"
-        if (kind, method, status) == ("write", "DELETE", 404) and not self.earlier:
+        if (kind, method, status) == ("write", "DELETE", 404):
             outcome = "ok"  # The key was not here, and the deletion covers a value that is on its way.
         fields |= {"outcome": outcome, "status": status, "answer": answer}
         self.workload.history.record(kind, process=self.process, began=began, **fields)

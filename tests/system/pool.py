@@ -148,10 +148,7 @@ class Pool:
                 stderr=log,
                 start_new_session=True,  # Linux shares the processors among sessions, so a busy neighbour starves no member.
             )
-        earlier = revision.build is self.earlier
-        member.clients = Clients(
-            self.workload, member.id, member.host, member.application, earlier, self.random.random()
-        )
+        member.clients = Clients(self.workload, member.id, member.host, member.application, self.random.random())
         member.clients.prober.start()
         member.reaper = threading.Thread(target=self.reap, args=[member], daemon=True)
         member.reaper.start()

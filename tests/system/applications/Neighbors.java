@@ -28,7 +28,7 @@ public class Neighbors {
                 .open();
         Map<Integer, Integer> counts = new ConcurrentHashMap<>();
         Partitions partitions = cluster.partitions()
-                .among("any", "") // Like amongAll(), which the last release lacks.
+                .amongAll()
                 .count(32)
                 .onAcquire(Codec.TEXT, (partition, count) -> counts.put(partition, Integer.valueOf(count.orElse("0"))))
                 .onRelease(Codec.TEXT, partition -> String.valueOf(counts.remove(partition)))

@@ -7,7 +7,6 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
 import dev.hearsay.api.lease.Grant;
-import dev.hearsay.api.lease.LeaseException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -53,12 +52,7 @@ public class Tickets {
             next = last == null ? 1 : Long.parseLong(last) + 1;
             numbers.put(key, String.valueOf(next)).join();
         } finally {
-            try {
-                held = lock.isHeld();
-                lock.close();
-            } catch (LeaseException lost) {
-                held = false;
-            }
+            held = lock.release();
         }
         reply(call, held ? 200 : 503, next);
     }
