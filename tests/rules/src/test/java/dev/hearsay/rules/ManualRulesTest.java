@@ -57,7 +57,7 @@ class ManualRulesTest {
     @Test
     void onlyTheTableOfFormatsNamesCommits() {
         none(DOCUMENTS.stream()
-                .filter(page -> !page.path().equals("docs/migrate/compatibility.md"))
+                .filter(page -> !page.path().equals("tests/compatibility/README.md"))
                 .flatMap(page -> page.lines().stream()
                         .filter(line -> line.matches(".*`(?=\\d*[a-f])(?=[a-f]*\\d)[0-9a-f]{7,10}[`/].*"))
                         .map(line -> page.path() + " should name a release by its number: " + line)));
