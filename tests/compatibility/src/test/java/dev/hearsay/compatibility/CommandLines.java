@@ -19,7 +19,7 @@ final class CommandLines {
             Pattern.compile("^ {2,6}(-[\\w-]+(?:, -[\\w-]+)*)(\\[?=\\S+)?", Pattern.MULTILINE);
 
     private static final Pattern ARGUMENTS =
-            Pattern.compile("^ {6}([\\w|\\[\\]. ]*?[\\w\\]])(?: {2,}.*)?$", Pattern.MULTILINE);
+            Pattern.compile("^ {6}(?! )([\\w|\\[\\]. ]*?[\\w\\]])(?: {2,}.*)?$", Pattern.MULTILINE);
     private static final Pattern WORD = Pattern.compile("[a-z][a-z0-9-]*");
 
     /** Fails by what it expects. */
