@@ -8,9 +8,6 @@ import dev.hearsay.api.lease.Grant;
 import dev.hearsay.api.lease.Leases;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -29,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * ShedLock's locks as leases or claims. {@code lockAtLeastFor} is a {@linkplain Cooldowns cooldown}, which starts before
  * the task and so outlives a crash. {@code lockAtMostFor} exists to free the lock of a dead process, which a lease does by
- * itself. So by default it only causes a warning. Beside members of 0.9.0, a task also needs its {@linkplain LockNames former name}.
+ * itself. So by default it only causes a warning.
  */
 final class HearsayLockProvider implements ExtensibleLockProvider {
     private static final Logger log = LoggerFactory.getLogger(HearsayLockProvider.class);
@@ -89,8 +86,7 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
 
     private @Nullable Lock take(LockConfiguration configuration, CompletableFuture<Void> ended) {
         String task = configuration.getName();
-        names.checkSharing(task);
-        Grants grants = new Grants();
+        Grant grant = null;
         Lock lock = null;
         try {
             ScheduledLocks.Run run = scheduled.runOf(configuration);
@@ -98,8 +94,9 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
                 log.debug("The task '{}' is left to a ready instance", task);
                 return null;
             }
-            if (grants.take(names.of(task)) && takeFormer(task, grants)) {
-                lock = begin(configuration, grants, ended);
+            grant = request(names.of(task));
+            if (grant != null) {
+                lock = begin(configuration, grant, ended);
             }
             if (run != null) {
                 run.onTaken(ended);
@@ -107,43 +104,26 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            if (lock == null) {
-                grants.release();
+            if (lock == null && grant != null) {
+                grant.release();
             }
         }
         return lock;
     }
 
-    /** Comes after the first grant, which shows that the member has joined and knows the others. */
-    private boolean takeFormer(String task, Grants grants) throws InterruptedException {
-        Optional<String> former = names.former(task);
-        return former.isEmpty() || !names.areFormerNamesInUse() || grants.take(former.get());
-    }
-
-    /** The leases or claims of one run, by name. Only the thread that takes them adds any. */
-    private final class Grants {
-        private final Map<String, Grant> byName = new LinkedHashMap<>();
-
-        boolean take(String name) throws InterruptedException {
-            // The colon keeps a name that ends in a slash from covering others.
-            CompletableFuture<? extends Optional<? extends Grant>> request =
-                    claims ? leases.tryClaim(name.endsWith("/") ? name + ":" : name) : withTerm.tryHold(name);
-            try {
-                await(request, "get the lock").ifPresent(grant -> byName.put(name, grant));
-            } finally {
-                if (!byName.containsKey(name) && !request.cancel(false)) {
-                    var _ = request.thenAccept(grant -> grant.ifPresent(Grant::release));
-                }
+    /** Returns null if another holds the lease or claim. */
+    private @Nullable Grant request(String name) throws InterruptedException {
+        // The colon keeps a name that ends in a slash from covering others.
+        CompletableFuture<? extends Optional<? extends Grant>> request =
+                claims ? leases.tryClaim(name.endsWith("/") ? name + ":" : name) : withTerm.tryHold(name);
+        Grant grant = null;
+        try {
+            grant = await(request, "get the lock").orElse(null);
+            return grant;
+        } finally {
+            if (grant == null && !request.cancel(false)) {
+                var _ = request.thenAccept(late -> late.ifPresent(Grant::release));
             }
-            return byName.containsKey(name);
-        }
-
-        boolean areHeld() {
-            return byName.values().stream().allMatch(Grant::isHeld);
-        }
-
-        void release() {
-            byName.values().forEach(Grant::release);
         }
     }
 
@@ -167,22 +147,21 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
         throw new LockException("Cannot " + what + " within " + STEP_MILLIS / 1000 + " s");
     }
 
-    private @Nullable Lock begin(LockConfiguration configuration, Grants grants, CompletableFuture<Void> ended)
+    private @Nullable Lock begin(LockConfiguration configuration, Grant grant, CompletableFuture<Void> ended)
             throws InterruptedException {
         if ((hasCooldown(configuration) && sharesState && isCoolingDown(configuration.getName()))
-                || !grants.areHeld()) {
+                || !grant.isHeld()) {
             return null;
         }
         if (hasCooldown(configuration)) {
-            startCooldown(grants, configuration);
+            startCooldown(configuration);
         }
-        return new Lock(configuration, grants, ended).watch();
+        return new Lock(configuration, grant, ended).watch();
     }
 
-    /** The former name's cooldown outlasts the instance that has started it. */
     private boolean isCoolingDown(String task) throws InterruptedException {
         CompletableFuture<Boolean> own = cooldowns.isActive(names.of(task));
-        Optional<CompletableFuture<Boolean>> former = names.former(task).map(cooldowns::isActive);
+        Optional<CompletableFuture<Boolean>> former = names.formerCooldown(task).map(cooldowns::isActive);
         String what = "find out when the task last ran";
         return await(own, what) || (former.isPresent() && await(former.get(), what));
     }
@@ -191,22 +170,19 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
         return !configuration.getLockAtLeastFor().isZero();
     }
 
-    private void startCooldown(Grants grants, LockConfiguration configuration) throws InterruptedException {
+    private void startCooldown(LockConfiguration configuration) throws InterruptedException {
         if (!sharesState) {
             log.warn(
                     "lockAtLeastFor of '{}' may end with this process: shared state is switched off",
                     configuration.getName());
             return;
         }
-        List<CompletableFuture<Void>> writes = grants.byName.keySet().stream()
-                .map(name -> cooldowns.start(name, until(configuration.getLockAtLeastUntil())))
-                .toList();
+        CompletableFuture<Void> written =
+                cooldowns.start(names.of(configuration.getName()), until(configuration.getLockAtLeastUntil()));
         try {
-            for (CompletableFuture<Void> written : writes) {
-                await(written, "record lockAtLeastFor");
-            }
+            await(written, "record lockAtLeastFor");
         } finally {
-            writes.forEach(written -> written.cancel(false));
+            written.cancel(false);
         }
     }
 
@@ -215,15 +191,15 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
     }
 
     private final class Lock extends AbstractSimpleLock {
-        private final Grants grants;
+        private final Grant grant;
         private final CompletableFuture<Void> ended;
 
         /** True if {@code lockAtMostFor} has passed, false if an unlock or an extension came first. */
         private final CompletableFuture<Boolean> overdue = new CompletableFuture<>();
 
-        Lock(LockConfiguration configuration, Grants grants, CompletableFuture<Void> ended) {
+        Lock(LockConfiguration configuration, Grant grant, CompletableFuture<Void> ended) {
             super(configuration);
-            this.grants = grants;
+            this.grant = grant;
             this.ended = ended;
         }
 
@@ -239,7 +215,7 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
 
         private void onOverdue() {
             if (enforcesAtMost) {
-                grants.release();
+                grant.release();
             }
             log.warn(
                     "The task '{}' has passed its lockAtMostFor of {}. {}",
@@ -253,14 +229,14 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
         @Override
         protected void doUnlock() {
             overdue.complete(false);
-            boolean lost = !grants.areHeld() && !(enforcesAtMost && overdue.getNow(false));
+            boolean lost = !grant.isHeld() && !(enforcesAtMost && overdue.getNow(false));
             // The lease stays too, because the cooldown takes a moment to spread.
             Duration rest = until(lockConfiguration.getLockAtLeastUntil());
             if (rest.isNegative() || rest.isZero()) {
-                grants.release();
+                grant.release();
             } else {
                 CompletableFuture.delayedExecutor(rest.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
-                        .execute(grants::release);
+                        .execute(grant::release);
             }
             ended.complete(null);
             if (lost) {
@@ -270,7 +246,7 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
         }
 
         private boolean isValid() {
-            return grants.areHeld() && !(enforcesAtMost && overdue.getNow(false));
+            return grant.isHeld() && !(enforcesAtMost && overdue.getNow(false));
         }
 
         @Override
@@ -282,7 +258,7 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
             // If this throws, the old lock and its timer stay.
             if (isValid() && (hasCooldown(longer) || hasCooldown(lockConfiguration))) {
                 try {
-                    startCooldown(grants, longer);
+                    startCooldown(longer);
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                     throw new LockException("Interrupted while extending the lock", e);
@@ -294,7 +270,7 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
                 ended.complete(null);
                 return Optional.empty();
             }
-            return Optional.of(new Lock(longer, grants, ended).watch());
+            return Optional.of(new Lock(longer, grant, ended).watch());
         }
     }
 }

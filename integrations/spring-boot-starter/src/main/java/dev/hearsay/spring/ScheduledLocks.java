@@ -207,7 +207,6 @@ final class ScheduledLocks implements ApplicationListener<ContextRefreshedEvent>
     }
 
     private void offer(ScheduledMethodRunnable task, List<Task> schedules, String lock) {
-        names.checkSharing(lock);
         String schedule = schedules.stream().map(ScheduledLocks::schedule).collect(joining());
         if (!schedule.isEmpty()) {
             String job = schedule + cluster.leases().group() + " " + names.of(lock);

@@ -27,7 +27,7 @@ final class ShedLockConfiguration {
 
     ShedLockConfiguration(RealMember member, HearsayProperties properties, Environment environment) {
         this.cluster = member.cluster();
-        this.names = new LockNames(cluster, properties.jobs().namespace(), environment);
+        this.names = new LockNames(properties.jobs().namespace(), environment);
     }
 
     @Bean

@@ -81,20 +81,8 @@ record CacheProperties(
         specs.forEach((cache, own) ->
                 set(PREFIX + "specs." + cache, own, text -> builder.spec(cache, withRedisExpiry(text, environment))));
         set(PREFIX + "confirm-timeout", confirmTimeout, ConfirmationWait::checkTimeout);
-        setTime(PREFIX + "max-staleness", maxStaleness, environment, builder::maxStaleness);
-        setTime(PREFIX + "give-up-after", giveUpAfter, environment, builder::giveUpAfter);
-    }
-
-    /** A bare number means seconds. One from 100 on is refused, because 0.9.0 read it as milliseconds. */
-    private static void setTime(
-            String property, @Nullable Duration time, Environment environment, Consumer<Duration> setter) {
-        String text = Binder.get(environment).bind(property, String.class).orElse("");
-        if (time != null && time.toSeconds() >= 100 && text.strip().matches("\\+?\\d+")) {
-            long number = time.toSeconds();
-            throw new InvalidConfigurationPropertyValueException(
-                    property, text, "needs a unit: write " + number + "ms or " + number + "s");
-        }
-        set(property, time, setter);
+        set(PREFIX + "max-staleness", maxStaleness, builder::maxStaleness);
+        set(PREFIX + "give-up-after", giveUpAfter, builder::giveUpAfter);
     }
 
     private static <T> void set(String property, @Nullable T value, Consumer<T> setter) {

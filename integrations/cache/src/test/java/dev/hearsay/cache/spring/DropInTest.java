@@ -351,7 +351,7 @@ class DropInTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"5,5000", "500ms,500", "500s,500000"})
+    @CsvSource({"5,5000", "500ms,500", "500,500000"})
     void bareNumberMeansSeconds(String value, long millis) {
         start(Map.of("hearsay.cache.max-staleness", value));
         // An instance restores its heartbeat once in each interval.

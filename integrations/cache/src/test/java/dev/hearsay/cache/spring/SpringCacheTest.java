@@ -330,8 +330,7 @@ class SpringCacheTest {
     @CsvSource({
         "hearsay.cache.specs.prices,weakKeys",
         "hearsay.cache.max-staleness,5ms",
-        "hearsay.cache.max-staleness,500",
-        "hearsay.cache.give-up-after,120",
+        "hearsay.cache.give-up-after,5ms",
         "hearsay.cache.group,${UNSET_GROUP}",
         "hearsay.cache.confirm-timeout,0",
         "hearsay.cache.grup,a"
