@@ -62,7 +62,6 @@
     <module>examples/learning</module>
     <module>bench</module>
     <module>tests/jpa</module>
-    <module>tests/jpa/boot-3</module>
     <module>tests/repository</module>
     <module>tests/compatibility</module>
     <module>tests/rules</module>
@@ -120,8 +119,7 @@
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <junit.version>6.1.3</junit.version>
     <logback.version>1.6.10</logback.version>
-    <!-- The line of Spring Boot 3.5, the oldest that the library has to run with. -->
-    <micrometer.version>1.15.12</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <msgpack.version>0.9.15</msgpack.version>
     <netty.version>4.2.22.Final</netty.version>
     <pcollections.version>5.0.0</pcollections.version>
@@ -129,9 +127,8 @@
     <re2j.version>1.9</re2j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
-    <spring.version>6.2.19</spring.version>
-    <spring-boot.version>3.5.16</spring-boot.version>
-    <spring-boot.newer.version>4.2.1</spring-boot.newer.version>
+    <spring.version>7.1.1</spring.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
 
     <!-- .mvn/jvm.config opens the compiler to Error Prone. Its warnings fail the build, as most of its findings are warnings.
          The formatter removes unused imports; the Spotless step for that would bring a second, JDK-dependent formatter. -->
@@ -544,6 +541,11 @@
                       <exclude>junit:junit</exclude>
                       <exclude>org.mockito</exclude>
                     </excludes>
+                    <!-- Spring logs through it, and only applications bring Spring. -->
+                    <includes>
+                      <include>commons-logging:*:*:*:provided</include>
+                      <include>commons-logging:*:*:*:test</include>
+                    </includes>
                     <message>One logging interface (slf4j), one test engine (JUnit), no mocks: a fake with a name says more.</message>
                   </bannedDependencies>
                 </rules>
@@ -830,9 +832,7 @@
         <module>tests/fuzz</module>
         <module>tests/beside-grpc</module>
         <module>tests/spring</module>
-        <module>tests/spring/boot-3</module>
         <module>examples/spring-orders</module>
-        <module>examples/spring-orders/boot-3</module>
       </modules>
       <properties>
         <excludedGroups/>

@@ -14,7 +14,7 @@
   <description>Spring Boot starter for a gossip cluster without a registry server: service discovery and load balancing for Spring Cloud, distributed locks for ShedLock, leader election and messaging.</description>
 
   <properties>
-    <shedlock.version>7.12.0</shedlock.version>
+    <spring-cloud.version>5.1.1</spring-cloud.version>
     <maven.deploy.skip>false</maven.deploy.skip>
   </properties>
 
@@ -23,36 +23,41 @@
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay</artifactId>
     </dependency>
-    <!-- Compiled against the oldest supported Boot. tests/spring and examples/spring-orders run the jar on both. -->
+    <!-- The application brings Spring. All but Boot itself is optional. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-actuator-autoconfigure</artifactId>
       <version>${spring-boot.version}</version>
       <scope>provided</scope>
     </dependency>
-    <!-- Boot 4 has moved the health types here. One class uses them. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-health</artifactId>
-      <version>${spring-boot.newer.version}</version>
+      <version>${spring-boot.version}</version>
       <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-sql</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <!-- The compiler reads Jackson's annotations on Spring's classes. -->
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-loadbalancer</artifactId>
-      <version>4.3.3</version>
+      <version>${spring-cloud.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-bus</artifactId>
-      <version>4.3.0</version>
+      <version>${spring-cloud.version}</version>
       <scope>provided</scope>
       <exclusions>
         <exclusion>
@@ -76,13 +81,13 @@
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-core</artifactId>
-      <version>${shedlock.version}</version>
+      <version>7.13.0</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-spring</artifactId>
-      <version>${shedlock.version}</version>
+      <version>7.12.0</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -165,9 +170,15 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.springframework</groupId>
-      <artifactId>spring-jdbc</artifactId>
-      <version>${spring.version}</version>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-jdbc</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-web-server</artifactId>
+      <version>${spring-boot.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -203,7 +214,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <classpathDependencyExcludes>org.springframework.boot:spring-boot-health,org.springframework.cloud:spring-cloud-bus</classpathDependencyExcludes>
+          <classpathDependencyExcludes>org.springframework.cloud:spring-cloud-bus</classpathDependencyExcludes>
         </configuration>
       </plugin>
       <plugin>

@@ -75,10 +75,23 @@
     <profile>
       <id>full</id>
       <dependencies>
-        <!-- This orders the build: StrangerTest needs the libraries and plugins that it fetches. -->
+        <!-- These order the build: StrangerTest needs the libraries and plugins that they fetch. -->
         <dependency>
           <groupId>dev.hearsay</groupId>
-          <artifactId>hearsay-example-spring-orders-boot-3</artifactId>
+          <artifactId>hearsay-example-spring-orders</artifactId>
+          <version>1.0.0</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>dev.hearsay</groupId>
+          <artifactId>hearsay-clients-spring-boot-3</artifactId>
           <version>1.0.0</version>
           <type>pom</type>
           <scope>test</scope>

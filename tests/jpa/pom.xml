@@ -13,7 +13,7 @@
   <artifactId>hearsay-beside-jpa</artifactId>
   <version>1.0.0</version>
   <name>Hearsay tests: a service with JPA</name>
-  <description>An ordinary service on Spring Boot 4, with JPA, Spring Security and a real PostgreSQL.</description>
+  <description>An ordinary service on Spring Boot, with JPA, Spring Security and a real PostgreSQL.</description>
 
   <properties>
     <java.version>25</java.version>
@@ -110,7 +110,7 @@
         <configuration>
           <java>
             <palantirJavaFormat>
-              <version>2.101.0</version>
+              <version>2.103.0</version>
             </palantirJavaFormat>
           </java>
         </configuration>

@@ -13,7 +13,7 @@
   <artifactId>hearsay-beside-spring</artifactId>
   <version>1.0.0</version>
   <name>Hearsay tests: the starter</name>
-  <description>Listeners, traces, STOMP and the bus, with the libraries that Spring Boot 4 manages.</description>
+  <description>Listeners, traces, STOMP and the bus, with the libraries that Spring Boot manages.</description>
 
   <properties>
     <java.version>25</java.version>
@@ -117,6 +117,27 @@
         <configuration>
           <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
         </configuration>
+        <executions>
+          <execution>
+            <!-- What reads and writes JSON, once more in an application whose mapper is of Jackson 2. -->
+            <id>jackson-2</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <test>ListenerCallsTest,StrictJsonTest</test>
+              <reportNameSuffix>jackson-2</reportNameSuffix>
+              <classpathDependencyExcludes>org.springframework.boot:spring-boot-jackson,tools.jackson.core:*</classpathDependencyExcludes>
+              <additionalClasspathDependencies>
+                <dependency>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-jackson2</artifactId>
+                  <version>${project.parent.version}</version>
+                </dependency>
+              </additionalClasspathDependencies>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
@@ -125,7 +146,7 @@
         <configuration>
           <java>
             <palantirJavaFormat>
-              <version>2.101.0</version>
+              <version>2.103.0</version>
             </palantirJavaFormat>
           </java>
         </configuration>

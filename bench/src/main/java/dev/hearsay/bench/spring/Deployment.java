@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** A gateway and three instances of {@code stock} from examples/spring-orders, as processes on Boot 3. */
+/** A gateway and three instances of {@code stock} from examples/spring-orders, as processes. */
 final class Deployment implements AutoCloseable {
     static final int INSTANCES = 3;
 
@@ -28,7 +28,7 @@ final class Deployment implements AutoCloseable {
     private static final String SEED = "127.0.0.1:17946";
     private static final int EUREKA_PORT = 18_761;
     private static final String EUREKA = "http://127.0.0.1:" + EUREKA_PORT + "/eureka/";
-    private static final String EXAMPLE = "examples/spring-orders/boot-3/target/";
+    private static final String EXAMPLE = "examples/spring-orders/target/";
     private static final String EUREKA_LIBRARIES = File.pathSeparator + "bench/eureka/target/lib/*";
     private static final Path LOGS = Path.of("bench/target/spring");
     private static final Duration PATIENCE = Duration.ofMinutes(5);

@@ -149,8 +149,7 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
 
     private @Nullable Lock begin(LockConfiguration configuration, Grant grant, CompletableFuture<Void> ended)
             throws InterruptedException {
-        if ((hasCooldown(configuration) && sharesState && isCoolingDown(configuration.getName()))
-                || !grant.isHeld()) {
+        if ((hasCooldown(configuration) && sharesState && isCoolingDown(configuration.getName())) || !grant.isHeld()) {
             return null;
         }
         if (hasCooldown(configuration)) {

@@ -16,7 +16,7 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
-/** Makes JSON codecs from the application's mapper, without changing it. Reflection serves Jackson 2 and 3, which differ in their packages. */
+/** Makes JSON codecs from the application's mapper, without changing it. Boot offers Jackson 2 and 3, so it calls both by reflection. */
 final class LenientJson {
     private static final List<String> MAPPERS =
             List.of("tools.jackson.databind.json.JsonMapper", "com.fasterxml.jackson.databind.ObjectMapper");

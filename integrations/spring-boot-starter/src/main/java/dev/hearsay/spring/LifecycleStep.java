@@ -58,7 +58,8 @@ abstract class LifecycleStep implements SmartLifecycle {
         return phase;
     }
 
-    /** Spring 7 asks this before it pauses a cached test context. A drain at each pause would slow tests down. */
+    /** Spring asks this before it pauses a cached test context. A drain at each pause would slow tests down. */
+    @Override
     public final boolean isPauseable() {
         return false;
     }

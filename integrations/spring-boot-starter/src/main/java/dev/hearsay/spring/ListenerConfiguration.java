@@ -9,6 +9,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.thread.Threading;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
@@ -46,8 +47,7 @@ final class ListenerConfiguration {
     HearsayCustomizer hearsayCallbacks(Environment environment, ObjectProvider<RequestInterceptor> interceptors) {
         return builder -> {
             interceptors.orderedStream().reduce(RequestInterceptor::andThen).ifPresent(builder::interceptor);
-            // This is Boot's Threading.VIRTUAL, which has another package in Boot 4.
-            if (environment.getProperty("spring.threads.virtual.enabled", Boolean.class, false)) {
+            if (Threading.VIRTUAL.isActive(environment)) {
                 builder.executor(new VirtualThreadTaskExecutor("hearsay-virtual-"));
             }
         };

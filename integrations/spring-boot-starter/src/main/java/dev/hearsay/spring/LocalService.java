@@ -31,7 +31,7 @@ final class LocalService {
         this.environment = environment;
     }
 
-    /** Returns null until a web server runs. Boot 3 and 4 announce its port by different events, but in the same property. */
+    /** Returns null until a web server runs. */
     @Nullable Integer port() {
         if (properties.port() != null) {
             return properties.port();

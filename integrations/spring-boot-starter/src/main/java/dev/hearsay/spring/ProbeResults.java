@@ -1,15 +1,17 @@
 package dev.hearsay.spring;
 
-import java.util.Arrays;
 import java.util.function.UnaryOperator;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.util.ClassUtils;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroup;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
+import org.springframework.boot.health.actuate.endpoint.StatusAggregator;
+import org.springframework.boot.health.contributor.Status;
 
 /**
  * Hears when the readiness group is down for any caller, so that an instance does not keep its entities after a probe has got
- * a 503. Boot has no event for that, and its types differ between versions 3 and 4. Thread-safe.
+ * a 503. Boot has no event for that. Thread-safe.
  */
 final class ProbeResults implements BeanPostProcessor {
     private volatile Runnable onDown = () -> {};
@@ -21,28 +23,30 @@ final class ProbeResults implements BeanPostProcessor {
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
         // The application may inject groups of its own by their class, which a proxy does not have.
-        boolean groups = name.equals(ReadinessGroup.GROUPS)
-                && bean.getClass().getName().startsWith("org.springframework.boot.")
-                && Arrays.stream(ClassUtils.getAllInterfaces(bean))
-                        .anyMatch(type -> type.getSimpleName().equals("HealthEndpointGroups"));
-        return groups
-                ? after(bean, "get", group -> group.equals(ReadinessGroup.among(bean)) ? watch(group) : group)
-                : bean;
+        if (bean instanceof HealthEndpointGroups groups
+                && name.equals(ReadinessGroup.GROUPS)
+                && bean.getClass().getName().startsWith("org.springframework.boot.")) {
+            return after(
+                    groups,
+                    "get",
+                    group ->
+                            group.equals(groups.get(ReadinessGroup.NAME)) ? watch((HealthEndpointGroup) group) : group);
+        }
+        return bean;
     }
 
-    private Object watch(Object group) {
-        return after(
-                group,
-                "getStatusAggregator",
-                aggregator -> after(aggregator, "getAggregateStatus", status -> {
-                    if (!ReadinessGroup.passes(group, status)) {
-                        onDown.run();
-                    }
-                    return status;
-                }));
+    private Object watch(HealthEndpointGroup group) {
+        StatusAggregator watched = statuses -> {
+            Status status = group.getStatusAggregator().getAggregateStatus(statuses);
+            if (!ReadinessGroup.passes(group, status)) {
+                onDown.run();
+            }
+            return status;
+        };
+        return after(group, "getStatusAggregator", _ -> watched);
     }
 
-    /** Returns a proxy that passes the results of the methods with that name through the function. */
+    /** Returns a proxy with all interfaces of the target, which passes the results of the methods with that name through the function. */
     private static Object after(Object target, String method, UnaryOperator<Object> function) {
         ProxyFactory proxy = new ProxyFactory(target);
         proxy.addAdvice((MethodInterceptor) call -> {

@@ -1,23 +1,23 @@
 package dev.hearsay.spring;
 
-import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.health.actuate.endpoint.HealthDescriptor;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroup;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.ApplicationContext;
-import org.springframework.util.ReflectionUtils;
 
-/** What {@code /actuator/health/readiness} says. Boot 3 and 4 have the same methods for it, on different types. */
+/** What {@code /actuator/health/readiness} says. {@link #of} also runs without Actuator, so no constant may have one of its types. */
 final class ReadinessGroup {
     private static final Logger log = LoggerFactory.getLogger(ReadinessGroup.class);
     private static final String ENDPOINT = "healthEndpoint";
     static final String GROUPS = "healthEndpointGroups";
-
-    /** The statuses that Boot answers with 503 by default. */
-    private static final Set<String> NOT_READY = Set.of("DOWN", "OUT_OF_SERVICE");
+    static final String NAME = "readiness";
 
     /** A mapping of statuses to HTTP codes can make the two differ. */
     record Result(boolean statusIsUp, boolean probePasses) {
@@ -25,14 +25,14 @@ final class ReadinessGroup {
         static final Result DOWN = new Result(false, false);
     }
 
-    private final Object endpoint;
+    private final HealthEndpoint endpoint;
 
     /** Null if the application has its own groups under another name. */
-    private final @Nullable Object groups;
+    private final @Nullable HealthEndpointGroups groups;
 
     private ReadinessGroup(ApplicationContext context) {
-        this.endpoint = context.getBean(ENDPOINT);
-        this.groups = context.containsBean(GROUPS) ? context.getBean(GROUPS) : null;
+        this.endpoint = context.getBean(ENDPOINT, HealthEndpoint.class);
+        this.groups = context.containsBean(GROUPS) ? context.getBean(GROUPS, HealthEndpointGroups.class) : null;
     }
 
     /** Returns null unless the application has configured the group. Boot's own group has only the readiness state. */
@@ -46,13 +46,14 @@ final class ReadinessGroup {
     /** Runs the group's indicators, which may block. */
     Result check() {
         try {
-            Object health = call(endpoint, "healthForPath", (Object) new String[] {"readiness"});
+            HealthDescriptor health = endpoint.healthForPath(NAME);
             if (health == null) {
                 return Result.UP;
             }
-            Object status = Objects.requireNonNull(call(health, "getStatus"));
-            boolean up = !NOT_READY.contains(status.toString());
-            Object group = groups == null ? null : among(groups);
+            Status status = health.getStatus();
+            // Boot answers these two with 503 by default.
+            boolean up = !status.equals(Status.DOWN) && !status.equals(Status.OUT_OF_SERVICE);
+            HealthEndpointGroup group = groups == null ? null : groups.get(NAME);
             return new Result(up, group == null ? up : passes(group, status));
         } catch (RuntimeException e) {
             log.warn("An indicator of the readiness group has failed: {}", e.toString());
@@ -61,22 +62,7 @@ final class ReadinessGroup {
     }
 
     /** Returns whether the group answers that status with a code that Kubernetes counts as a success. */
-    static boolean passes(Object group, Object status) {
-        Object mapper = Objects.requireNonNull(call(group, "getHttpCodeStatusMapper"));
-        return call(mapper, "getStatusCode", status) instanceof Integer code && code < 400;
-    }
-
-    /** Returns the readiness group among Boot's groups. */
-    static @Nullable Object among(Object groups) {
-        var get = Objects.requireNonNull(ReflectionUtils.findMethod(groups.getClass(), "get", String.class));
-        ReflectionUtils.makeAccessible(get);
-        return ReflectionUtils.invokeMethod(get, groups, "readiness");
-    }
-
-    private static @Nullable Object call(Object target, String name, Object... arguments) {
-        var method =
-                Objects.requireNonNull(ReflectionUtils.findMethod(target.getClass(), name, (Class<?>[]) null), name);
-        ReflectionUtils.makeAccessible(method);
-        return ReflectionUtils.invokeMethod(method, target, arguments);
+    static boolean passes(HealthEndpointGroup group, Status status) {
+        return group.getHttpCodeStatusMapper().getStatusCode(status) < 400;
     }
 }

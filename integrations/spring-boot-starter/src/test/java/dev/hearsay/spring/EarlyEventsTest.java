@@ -3,7 +3,6 @@ package dev.hearsay.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.GenericApplicationContext;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A peer joins and talks while the application's beans are built. */
 class EarlyEventsTest {
@@ -41,8 +41,8 @@ class EarlyEventsTest {
         }
 
         @Bean
-        ObjectMapper mapper() {
-            return new ObjectMapper();
+        JsonMapper mapper() {
+            return new JsonMapper();
         }
     }
 

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.web.context.WebServerGracefulShutdownLifecycle;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -72,7 +72,7 @@ class HandoffTest {
 
         @Bean
         LifecycleStep webServer(Database database) {
-            return new LifecycleStep(WebServerGracefulShutdownLifecycle.SMART_LIFECYCLE_PHASE - 1024) {
+            return new LifecycleStep(WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE - 1024) {
                 @Override
                 void onStart() {}
 

@@ -19,8 +19,8 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 /** The other tests have all optional libraries. This one loads the starter with Boot alone. */
 @Tag("slow")
 class PlainBootTest {
-    private static final Pattern OPTIONAL =
-            Pattern.compile("spring-(cloud|web|messaging|boot-actuator|boot-health)|micrometer-core|reactor-");
+    private static final Pattern OPTIONAL = Pattern.compile(
+            "spring-(cloud|web|messaging|boot-(actuator|health|sql|jdbc|web-server))|micrometer-core|reactor-");
 
     @EnableAutoConfiguration
     static class App {}

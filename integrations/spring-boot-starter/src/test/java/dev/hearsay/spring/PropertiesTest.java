@@ -3,8 +3,6 @@ package dev.hearsay.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.node.text.HostPort;
@@ -28,6 +26,8 @@ import org.springframework.boot.env.PropertiesPropertySourceLoader;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.FileSystemResource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class PropertiesTest {
     @Test
@@ -198,16 +198,16 @@ class PropertiesTest {
     }
 
     @Test
-    void editors_get_a_description_of_each_property() throws IOException {
+    void editors_get_a_description_of_each_property() {
         JsonNode properties = new ObjectMapper()
                 .readTree(new File("target/classes/META-INF/spring-configuration-metadata.json"))
                 .get("properties");
 
-        assertThat(properties.findValuesAsText("name")).contains("hearsay.seeds", "hearsay.state.file");
+        assertThat(properties.findValuesAsString("name")).contains("hearsay.seeds", "hearsay.state.file");
         assertThat(properties).allMatch(property -> property.has("description"));
         assertThat(properties)
                 .filteredOn(property -> property.has("deprecation"))
-                .extracting(property -> property.get("name").asText())
+                .extracting(property -> property.get("name").asString())
                 .filteredOn(name -> name.startsWith("hearsay."))
                 .isEmpty();
     }

@@ -29,19 +29,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.actuate.autoconfigure.availability.AvailabilityHealthContributorAutoConfiguration;
-import org.springframework.boot.actuate.autoconfigure.health.HealthContributorAutoConfiguration;
-import org.springframework.boot.actuate.autoconfigure.health.HealthEndpointAutoConfiguration;
-import org.springframework.boot.actuate.health.Health;
-import org.springframework.boot.actuate.health.HealthEndpointGroup;
-import org.springframework.boot.actuate.health.HealthEndpointGroups;
-import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroup;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
+import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndpointAutoConfiguration;
+import org.springframework.boot.health.autoconfigure.application.AvailabilityHealthContributorAutoConfiguration;
+import org.springframework.boot.health.autoconfigure.registry.HealthContributorRegistryAutoConfiguration;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.web.context.WebServerGracefulShutdownLifecycle;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 
 class RegistrationTest {
@@ -74,7 +74,7 @@ class RegistrationTest {
         ApplicationContextRunner grouped = web.withConfiguration(AutoConfigurations.of(
                         ApplicationAvailabilityAutoConfiguration.class,
                         AvailabilityHealthContributorAutoConfiguration.class,
-                        HealthContributorAutoConfiguration.class,
+                        HealthContributorRegistryAutoConfiguration.class,
                         HealthEndpointAutoConfiguration.class))
                 .withBean(
                         "database", HealthIndicator.class, () -> () -> (up.get() ? Health.up() : Health.down()).build())
@@ -106,7 +106,7 @@ class RegistrationTest {
     private ApplicationContextRunner withReadinessGroup(HealthIndicator indicator, String interval) {
         return web.withConfiguration(AutoConfigurations.of(
                         ApplicationAvailabilityAutoConfiguration.class,
-                        HealthContributorAutoConfiguration.class,
+                        HealthContributorRegistryAutoConfiguration.class,
                         HealthEndpointAutoConfiguration.class))
                 .withBean("database", HealthIndicator.class, () -> indicator)
                 .withPropertyValues(
@@ -279,7 +279,7 @@ class RegistrationTest {
         List<Object> seen = new ArrayList<>();
         web.run(context -> {
             Cluster cluster = context.getBean(Cluster.class);
-            LifecycleStep server = new LifecycleStep(WebServerGracefulShutdownLifecycle.SMART_LIFECYCLE_PHASE) {
+            LifecycleStep server = new LifecycleStep(WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE) {
                 @Override
                 void onStart() {
                     seen.add(cluster.services().names());

@@ -13,8 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
-import org.springframework.boot.autoconfigure.sql.init.SqlInitializationAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceInitializationAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -28,7 +28,7 @@ class SeedTableTest {
 
     private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
     private final ApplicationContextRunner plain = Contexts.runner(
-                    DataSourceAutoConfiguration.class, SqlInitializationAutoConfiguration.class)
+                    DataSourceAutoConfiguration.class, DataSourceInitializationAutoConfiguration.class)
             .withPropertyValues("hearsay.seeds=JDBC", "hearsay.join-timeout=10m", "spring.datasource.url=" + url);
     private final ApplicationContextRunner later = plain.withPropertyValues("hearsay.encrypt=" + KEY);
     private final ApplicationContextRunner first =

@@ -180,8 +180,8 @@ class ReleaseTest {
     }
 
     @Test
-    void the_spring_quick_start_uses_the_newer_boot() {
-        String version = repository.read("pom.xml").split("</?spring-boot.newer.version>", 3)[1];
+    void the_spring_quick_start_uses_the_boot_of_the_build() {
+        String version = repository.read("pom.xml").split("</?spring-boot.version>", 3)[1];
         assertTrue(
                 repository.read("docs/get-started/quickstart-spring.md").contains("<version>" + version + "<"),
                 "the quick start should use Spring Boot " + version);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hearsay.repository.Repository;
 import java.io.File;
 import java.io.IOException;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The README's first snippet, and a service with Spring Boot, outside of this repository: Hearsay comes from a repository with what is published
@@ -61,11 +64,11 @@ class StrangerTest {
                 "pom.xml",
                 project(
                         "all",
-                        "<packaging>pom</packaging><modules><module>orders</module><module>boot/boot-3</module></modules>"));
+                        "<packaging>pom</packaging><modules><module>orders</module><module>boot</module></modules>"));
         stranger.write("orders/pom.xml", ordersPom());
         stranger.write("orders/src/main/java/" + snippet.mainClass() + ".java", snippet.program());
         Path service = repository.root().resolve("examples/spring-orders");
-        stranger.write("boot/boot-3/pom.xml", Files.readString(service.resolve("boot-3/pom.xml")));
+        stranger.write("boot/pom.xml", Files.readString(service.resolve("pom.xml")));
         copy(service.resolve("src/main"), folder.resolve("boot/src/main"));
         stranger.run(
                 "",
@@ -107,7 +110,6 @@ class StrangerTest {
                 snippet.mainClass());
     }
 
-    /** With the option that docs/reference/dependencies.md names for the Netty of Spring Boot 3. */
     @Test
     void a_service_with_spring_boot_starts_a_member() throws Exception {
         List<String> printed = new Stranger(folder)
@@ -116,15 +118,68 @@ class StrangerTest {
                         List.of(
                                 JAVA,
                                 "-XX:TieredStopAtLevel=1",
-                                "-Dio.netty.noUnsafe=true",
                                 "-jar",
-                                "boot/boot-3/target/orders.jar",
+                                "boot/target/orders.jar",
                                 "--server.address=" + ADDRESS,
                                 "--server.port=0",
                                 "--hearsay.seeds=",
                                 "--hearsay.drain=0s",
                                 "--hearsay.bind=" + ADDRESS));
         assertEquals(List.of(), warnings(printed));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "hearsay-spring-boot-starter, '', hearsay-spring-boot-starter needs Spring Boot 4",
+        "hearsay-cache, @EnableCaching, hearsay-cache needs Spring Boot 4",
+        "hearsay-cache, '', The application runs"
+    })
+    void boot_3_is_refused_where_it_would_use_an_integration(String artifact, String annotation, String outcome)
+            throws Exception {
+        Stranger stranger = new Stranger(folder);
+        stranger.write("OnBoot3.java", """
+                import org.springframework.boot.SpringApplication;
+                import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+                import org.springframework.cache.annotation.EnableCaching;
+
+                @EnableAutoConfiguration %s
+                public class OnBoot3 {
+                    public static void main(String[] args) {
+                        SpringApplication.run(OnBoot3.class, args).close();
+                        System.out.println("The application runs");
+                    }
+                }
+                """.formatted(annotation));
+        List<String> printed = stranger.runUntil(
+                lines -> lines.stream().anyMatch(line -> line.contains(outcome)),
+                List.of(
+                        JAVA,
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        besideBoot3(artifact),
+                        "OnBoot3.java",
+                        "--spring.main.web-application-type=none",
+                        "--hearsay.seeds=",
+                        "--hearsay.bind=" + ADDRESS + ":0"));
+        assertTrue(printed.stream().anyMatch(line -> line.matches(".*Spring Boot.*v3\\..*")), printed::toString);
+    }
+
+    /** Returns a class path with the artifact, and with the jars of Boot 3 that the test of its Consul client uses. */
+    private static String besideBoot3(String artifact) throws Exception {
+        Path client = repository.root().resolve("tests/consul-clients/apps/spring-boot-3/target/classpath.txt");
+        List<String> jars = new ArrayList<>(List.of(Files.readString(client).split(File.pathSeparator)));
+        jars.removeIf(jar -> jar.contains("spring-cloud"));
+        jars.add("orders/target/lib/*");
+        jars.add(Path.of(Caffeine.class
+                        .getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .toURI())
+                .toString());
+        Library.published(repository).stream()
+                .filter(library -> library.artifact().equals(artifact))
+                .forEach(library -> jars.add(library.jar("").toString()));
+        return String.join(File.pathSeparator, jars);
     }
 
     @Test

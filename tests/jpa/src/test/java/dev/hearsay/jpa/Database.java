@@ -45,10 +45,8 @@ public record Database(String url) {
         }
     }
 
-    @SuppressWarnings({"deprecation", "try"
-    }) // Boot 3's JUnit closes only a CloseableResource, and Boot 4's prefers AutoCloseable.
-    private record Server(Path folder, LocalPostgres postgres, AtomicInteger databases)
-            implements ExtensionContext.Store.CloseableResource, AutoCloseable {
+    @SuppressWarnings("try") // JUnit closes it, and reports an interrupt.
+    private record Server(Path folder, LocalPostgres postgres, AtomicInteger databases) implements AutoCloseable {
         static Server start() {
             try {
                 Path folder = Files.createTempDirectory("hearsay-postgres");

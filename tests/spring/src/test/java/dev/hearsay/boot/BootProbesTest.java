@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -47,9 +46,7 @@ class BootProbesTest {
     void readiness_answers_503_until_the_member_is_ready(Applications applications) throws Exception {
         try (var context = applications.start("hearsay.bootstrap=never", "hearsay.join-timeout=50ms")) {
             assertThat(status(context, "/actuator/health/readiness")).isEqualTo(503);
-            // Boot 4 turns the probes on itself, and then counts readiness as health.
-            assertThat(status(context, "/actuator/health"))
-                    .isEqualTo(SpringBootVersion.getVersion().startsWith("3.") ? 200 : 503);
+            assertThat(status(context, "/actuator/health")).isEqualTo(503);
             assertThat(status(context, "/actuator/health/liveness")).isEqualTo(200);
 
             node(context).lifecycle().bootstrap(Bootstrap.ALWAYS);

@@ -65,7 +65,9 @@ import reactor.core.scheduler.Schedulers;
             "spring.main.lazy-initialization=true",
             "spring.cloud.bus.enabled=false",
             "spring.jackson.deserialization.fail-on-unknown-properties=true",
-            "spring.jackson.property-naming-strategy=SNAKE_CASE"
+            "spring.jackson.property-naming-strategy=SNAKE_CASE",
+            "spring.jackson2.deserialization.fail-on-unknown-properties=true",
+            "spring.jackson2.property-naming-strategy=SNAKE_CASE"
         })
 class ListenerCallsTest {
     private static final Price TEA = new Price("tea", 3);

@@ -36,8 +36,9 @@ class StrictJsonTest {
                 "FAIL_ON_NULL_FOR_PRIMITIVES"
             })
     void missingFieldIsRefusedAndAnAddedOneIgnored(String check, Applications applications) {
-        ConfigurableApplicationContext context =
-                applications.start("spring.jackson.deserialization." + check + "=true");
+        ConfigurableApplicationContext context = applications.start(
+                "spring.jackson.deserialization." + check + "=true",
+                "spring.jackson2.deserialization." + check + "=true");
         Codec<Price> codec = context.getBean(HearsayCodecs.class).of(Price.class);
 
         assertThatThrownBy(() -> codec.decode("{\"item\":\"ink\",\"price\":990}".getBytes(UTF_8)))

@@ -23,10 +23,7 @@ import org.springframework.core.env.Environment;
  */
 @AutoConfiguration(
         afterName = "dev.hearsay.spring.HearsayAutoConfiguration",
-        beforeName = {
-            "org.springframework.boot.autoconfigure.cache.CacheAutoConfiguration",
-            "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration"
-        })
+        beforeName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")
 @ConditionalOnBean({Cluster.class, CacheAspectSupport.class})
 @ConditionalOnMissingBean(CacheManager.class)
 @ConditionalOnExpression(

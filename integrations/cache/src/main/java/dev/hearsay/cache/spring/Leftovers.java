@@ -20,12 +20,10 @@ final class Leftovers implements BeanFactoryPostProcessor, SmartInitializingSing
     private static final Logger LOG = LoggerFactory.getLogger(Leftovers.class);
     private static final String CACHE_TYPE = "spring.cache.type";
 
-    /** Beans that configure Boot's cache managers, with the packages of Boot 3 and 4. */
+    /** Beans that configure Boot's cache managers. */
     private static final List<String> IGNORED_TYPES = List.of(
             "org.springframework.data.redis.cache.RedisCacheConfiguration",
-            "org.springframework.boot.autoconfigure.cache.RedisCacheManagerBuilderCustomizer",
             "org.springframework.boot.cache.autoconfigure.RedisCacheManagerBuilderCustomizer",
-            "org.springframework.boot.autoconfigure.cache.JCacheManagerCustomizer",
             "org.springframework.boot.cache.autoconfigure.JCacheManagerCustomizer",
             "com.github.benmanes.caffeine.cache.Caffeine");
 

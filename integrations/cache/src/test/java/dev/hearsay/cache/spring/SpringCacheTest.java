@@ -346,8 +346,7 @@ class SpringCacheTest {
         try (ConfigurableApplicationContext context = start(
                 "hearsay.cache.enabled=false",
                 "hearsay.cache.specs.brief=expireAfterWrite=0s",
-                "spring.autoconfigure.exclude=org.springframework.boot.autoconfigure.cache.CacheAutoConfiguration,"
-                        + "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")) {
+                "spring.autoconfigure.exclude=org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")) {
             Prices prices = context.getBean(Prices.class);
             prices.save("salt", 1);
             DATABASE.put("salt", 2);

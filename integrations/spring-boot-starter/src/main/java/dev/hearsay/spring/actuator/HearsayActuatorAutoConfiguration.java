@@ -10,22 +10,28 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 
-/** Adds health with its probes, the endpoint and metrics, as far as the application has their libraries. */
-@AutoConfiguration(
-        after = HearsayAutoConfiguration.class,
-        afterName = {
-            "org.springframework.boot.actuate.autoconfigure.availability.AvailabilityProbesAutoConfiguration",
-            "org.springframework.boot.actuate.autoconfigure.health.HealthEndpointAutoConfiguration"
-        })
+/** Adds health, the endpoint and metrics, as far as the application has their libraries. */
+@AutoConfiguration(after = HearsayAutoConfiguration.class)
 @ConditionalOnHearsay
 @ConditionalOnBean(RealMember.class)
-@Import({Boot3Health.class, Boot3Probes.class, Boot4Health.class})
 public final class HearsayActuatorAutoConfiguration {
     HearsayActuatorAutoConfiguration() {}
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(HealthIndicator.class)
+    @ConditionalOnEnabledHealthIndicator("hearsay")
+    static class WithHealth {
+        @Bean
+        @ConditionalOnMissingBean(name = "hearsayHealthIndicator")
+        HealthIndicator hearsayHealthIndicator(RealMember member) {
+            return new NodeHealth(member.cluster());
+        }
+    }
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)

@@ -2,38 +2,39 @@ package dev.hearsay.spring.actuator;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Condition;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 
 /** A node is up while it runs. Being alone is a detail: a probe that failed on it would restart healthy instances. */
-record NodeHealth(String status, Map<String, Object> details) {
-    static NodeHealth of(Cluster cluster) {
-        Map<String, Object> details = new LinkedHashMap<>();
-        details.put("name", cluster.self().name());
-        details.put("conditions", conditions(cluster));
-        addPhase(cluster, details);
+record NodeHealth(Cluster cluster) implements HealthIndicator {
+    @Override
+    public Health health() {
+        Health.Builder health = Health.up()
+                .withDetail("name", cluster.self().name())
+                .withDetail("conditions", conditions())
+                .withDetail("phase", phase());
         if (cluster.closed().isDone()) {
-            return new NodeHealth("DOWN", details);
+            return health.down().build();
         }
-        details.put(
-                "liveMembers",
-                cluster.members().stream()
-                        .filter(member -> member.status().live())
-                        .count());
-        details.put("reach", cluster.stats().getOrDefault("hearsay.reach", "unknown"));
-        return new NodeHealth("UP", details);
+        long live = cluster.members().stream()
+                .filter(member -> member.status().live())
+                .count();
+        return health.withDetail("liveMembers", live)
+                .withDetail("reach", cluster.stats().getOrDefault("hearsay.reach", "unknown"))
+                .build();
     }
 
-    private static void addPhase(Cluster cluster, Map<String, Object> details) {
+    private String phase() {
         try {
-            details.put("phase", cluster.lifecycle().phase().label());
+            return cluster.lifecycle().phase().label();
         } catch (UnsupportedOperationException wrapper) {
-            details.put("phase", "unknown");
+            return "unknown";
         }
     }
 
-    private static List<Map<String, Object>> conditions(Cluster cluster) {
+    private List<Map<String, Object>> conditions() {
         try {
             return cluster.conditions().current().stream().map(Condition::toMap).toList();
         } catch (UnsupportedOperationException e) {

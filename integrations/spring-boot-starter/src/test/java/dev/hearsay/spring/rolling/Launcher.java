@@ -12,7 +12,7 @@ import java.util.spi.ToolProvider;
 /** Starts processes of {@link CounterApplication} at the least cost. */
 final class Launcher {
     private static final Pattern UNUSED = Pattern.compile(
-            "junit|jqwik|Hikari|postgresql|mariadb|assertj|byte-buddy|spring-(cloud|web|test|boot-(test|actuator|health))|reactor|jackson|micrometer-core");
+            "junit|jqwik|Hikari|postgresql|mariadb|assertj|byte-buddy|spring-(cloud|web|test|boot-(test|actuator|health|jdbc|web-server))|reactor|jackson|micrometer-core");
 
     private final Path folder;
     private final Path archive;
