@@ -122,7 +122,7 @@
     <micrometer.version>1.18.1</micrometer.version>
     <msgpack.version>0.9.15</msgpack.version>
     <netty.version>4.2.22.Final</netty.version>
-    <pcollections.version>5.0.0</pcollections.version>
+    <pcollections.version>6.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <re2j.version>1.9</re2j.version>
     <slf4j.version>2.0.20</slf4j.version>
