@@ -9,11 +9,7 @@ updates:
         patterns: ['*']
         update-types: [minor, patch]
     ignore:
-      # The oldest lines that Hearsay supports, which it is compiled against or tested with. They get only patches.
-      - dependency-name: 'org.springframework*'
-        update-types: ['version-update:semver-major', 'version-update:semver-minor']
-      - dependency-name: 'io.micrometer:*'
-        update-types: ['version-update:semver-major', 'version-update:semver-minor']
+      # Netty 4.1, which Hearsay is also tested with, gets only patches.
       - dependency-name: 'io.netty:*'
         update-types: ['version-update:semver-major', 'version-update:semver-minor']
       # tests/beside-grpc needs a gRPC that brings Netty 4.1, and simulator/spark the Netty of its Spark.

@@ -259,7 +259,7 @@
         </configuration>
         <executions>
           <execution>
-            <!-- What touches sockets, once more on the Netty that Spring Boot 3, gRPC and others bring. -->
+            <!-- What touches sockets, once more on the Netty that older releases of gRPC and others bring. -->
             <id>netty-4.1</id>
             <phase>test</phase>
             <goals>

@@ -94,7 +94,7 @@
         <configuration>
           <java>
             <palantirJavaFormat>
-              <version>2.101.0</version>
+              <version>2.103.0</version>
             </palantirJavaFormat>
           </java>
         </configuration>
