@@ -84,7 +84,7 @@ sealed interface Trial {
         }
     }
 
-    /** A test without lifecycle methods, whose seed is its argument or the property {@code hearsay.seed}. */
+    /** A test without lifecycle methods, which takes its seed in any of the ways of {@code tests/seeds}. */
     record OfTest(String test, long seed) implements Trial {
         @Override
         public String run(ClassLoader classes) throws ReflectiveOperationException {
@@ -92,12 +92,11 @@ sealed interface Trial {
             Constructor<?> constructor = method.getDeclaringClass().getDeclaredConstructor();
             method.setAccessible(true);
             constructor.setAccessible(true);
-            Object[] arguments = method.getParameterCount() == 0 ? new Object[0] : new Object[] {seed};
             PrintStream out = System.out;
             System.setOut(new PrintStream(OutputStream.nullOutputStream()));
             System.setProperty("hearsay.seed", Long.toString(seed));
             try {
-                method.invoke(constructor.newInstance(), arguments);
+                method.invoke(constructor.newInstance(), arguments(method));
                 return "";
             } catch (InvocationTargetException e) {
                 return e.getCause().toString().replaceAll("^[\\w.]+: (?=\\S)| ==> expected: <true>.*", "");
@@ -105,6 +104,19 @@ sealed interface Trial {
                 System.clearProperty("hearsay.seed");
                 System.setOut(out);
             }
+        }
+
+        private Object[] arguments(Method method) throws ReflectiveOperationException {
+            if (method.getParameterCount() == 0) {
+                return new Object[0];
+            }
+            Class<?> type = method.getParameterTypes()[0];
+            if (type == long.class) {
+                return new Object[] {seed};
+            }
+            Method randomSeeds = type.getDeclaredMethod("of", Method.class);
+            randomSeeds.setAccessible(true);
+            return new Object[] {randomSeeds.invoke(null, method)};
         }
 
         private Method method(ClassLoader classes) throws ClassNotFoundException {
