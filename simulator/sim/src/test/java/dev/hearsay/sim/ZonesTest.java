@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -60,13 +62,13 @@ class ZonesTest {
         assertEquals(Duration.ofMillis(240), Parcels.until(sim, 2, 1));
     }
 
-    @Test
-    void loss_between_zones_is_allowed_for_like_loss_everywhere_and_ends_like_it() {
+    @Seeded(50)
+    void loss_between_zones_is_allowed_for_like_loss_everywhere_and_ends_like_it(RandomSeeds seeds) {
         AtomicLong lost = new AtomicLong();
-        Seeds.each(50, seed -> {
+        seeds.inParallel(seed -> {
             Zones zones = Zones.sizes(5, 5).across(Network.lan().withLoss(0.3));
-            Simulation sim = Simulation.of(10).seed(seed).zones(zones).start();
-            sim.joinAll().run(Duration.ofMinutes(2));
+            Simulation sim = Simulation.of(10).seed(seed).zones(zones).warm().start();
+            sim.run(Duration.ofMinutes(2));
             lost.addAndGet(sim.totals().packetsLost());
             sim.network(0, 1, Network.lan()).awaitAgreement(Duration.ofMinutes(5));
             long before = sim.totals().packetsLost();

@@ -12,6 +12,8 @@ import dev.hearsay.api.lease.Claim;
 import dev.hearsay.api.lease.Holder;
 import dev.hearsay.api.lease.LeaseException;
 import dev.hearsay.api.lease.Leases;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.wire.Capability;
@@ -28,7 +30,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Claims on whole nodes in virtual time. */
-class ClaimsTest {
+class ClaimsTest implements OneSeed {
     private SimulatedClusters pool;
 
     private void start(int nodes, long seed) {
@@ -49,18 +51,16 @@ class ClaimsTest {
                 .toList();
     }
 
-    @Test
-    void oneOfTwentyContendersWins() {
-        for (int seed = 1; seed <= 3; seed++) {
-            start(20, seed);
-            List<CompletableFuture<Optional<Claim>>> all = IntStream.range(0, 20)
-                    .mapToObj(node -> at(node).tryClaim("task"))
-                    .toList();
-            pool.await(() -> all.stream().allMatch(CompletableFuture::isDone), ofMillis(200));
-            List<Claim> won = all.stream().flatMap(each -> each.join().stream()).toList();
-            assertEquals(1, won.size(), "seed " + seed);
-            assertEquals(20, won.get(0).agreed());
-        }
+    @Seeded(3)
+    void oneOfTwentyContendersWins(long seed) {
+        start(20, seed);
+        List<CompletableFuture<Optional<Claim>>> all = IntStream.range(0, 20)
+                .mapToObj(node -> at(node).tryClaim("task"))
+                .toList();
+        pool.await(() -> all.stream().allMatch(CompletableFuture::isDone), ofMillis(200));
+        List<Claim> won = all.stream().flatMap(each -> each.join().stream()).toList();
+        assertEquals(1, won.size());
+        assertEquals(20, won.get(0).agreed());
     }
 
     @Test
@@ -81,7 +81,7 @@ class ClaimsTest {
 
     @Test
     void aFolderCoversWhatIsBelowItAndSeveralNamesGoTogether() {
-        start(3, 1);
+        start(3, seed());
         Claim file = tryClaim(1, "src/a/A.java").orElseThrow();
         for (String taken : List.of("src/", "src/a/", "src/a/A.java")) {
             assertEquals(Optional.empty(), tryClaim(2, "docs/", taken), taken);
@@ -102,7 +102,7 @@ class ClaimsTest {
 
     @Test
     void aReleaseWakesWhoeverWaitsAndTheTokenRises() {
-        start(3, 1);
+        start(3, seed());
         pool.setClock(2, Duration.ofHours(-1));
         Claim first = tryClaim(1, "a").orElseThrow();
         CompletableFuture<Claim> next = at(2).claim(List.of("a"));
@@ -114,28 +114,35 @@ class ClaimsTest {
         assertFalse(first.isHeld());
     }
 
-    @Test
-    void aKilledHoldersClaimMovesWithinHalfASecond() {
-        for (int seed = 1; seed <= 10; seed++) {
-            start(5, seed);
-            int holder = seed % 4;
-            assertTrue(tryClaim(holder, "a").isPresent());
-            CompletableFuture<Claim> next = at(4).claim(List.of("a"));
-            List<List<String>> heard = new ArrayList<>();
-            pool.run(ofSeconds(1));
-            at(4).onClaimsChanged(() -> heard.add(listed(4)));
-            pool.crash(holder);
-            assertEquals(4, pool.await(next, ofMillis(500)).agreed());
-            pool.run(ofMillis(1));
-            assertEquals(List.of(List.of(), List.of("a@n4")), heard);
-        }
+    @Seeded(10)
+    void aKilledHoldersClaimMovesWithinHalfASecond(long seed) {
+        start(5, seed);
+        int holder = (int) (seed % 4);
+        assertTrue(tryClaim(holder, "a").isPresent());
+        CompletableFuture<Claim> next = at(4).claim(List.of("a"));
+        List<List<String>> heard = new ArrayList<>();
+        pool.run(ofSeconds(1));
+        at(4).onClaimsChanged(() -> heard.add(listed(4)));
+        pool.crash(holder);
+        assertEquals(4, pool.await(next, ofMillis(500)).agreed());
+        pool.run(ofMillis(1));
+        assertEquals(List.of(List.of(), List.of("a@n4")), heard);
     }
 
     @Test
     void eachSideOfASplitHasAHolderAndTheLaterOneStays() {
-        start(5, 1);
+        start(5, seed());
         Claim earlier = tryClaim(0, "dir/").orElseThrow();
         pool.isolate(0, 1);
+        // A member that still lists the holder would vouch for its claim.
+        pool.await(
+                () -> IntStream.range(2, 5)
+                        .allMatch(node -> !pool.cluster(node)
+                                .member("n0")
+                                .orElseThrow()
+                                .status()
+                                .live()),
+                ofSeconds(30));
         Claim later = tryClaim(4, "dir/file").orElseThrow();
         assertEquals(3, later.agreed());
         assertTrue(earlier.isHeld());
@@ -149,7 +156,7 @@ class ClaimsTest {
 
     @Test
     void aRestartThatNobodyNoticesFreesTheClaims() {
-        start(3, 1);
+        start(3, seed());
         assertTrue(tryClaim(1, "a").isPresent());
         // The links have closed by then.
         pool.run(Duration.ofMinutes(5)).powerOff(1);
@@ -170,7 +177,7 @@ class ClaimsTest {
 
     @Test
     void membersWithoutClaimsAreNotAskedAndBystandersPayNothingBeforeTheFirstClaim() {
-        start(3, 1);
+        start(3, seed());
         assertFalse(pool.cluster(1).stats().containsKey("hearsay.claims_held"));
         pool.simulation()
                 .updateMeta(
@@ -198,7 +205,7 @@ class ClaimsTest {
 
     @Test
     void aCancelledRequestLeavesNothingBehind() {
-        start(3, 1);
+        start(3, seed());
         Claim first = tryClaim(0, "a").orElseThrow();
         CompletableFuture<Claim> waiting = at(1).claim(List.of("a"));
         pool.run(ofSeconds(1));
@@ -210,7 +217,7 @@ class ClaimsTest {
 
     @Test
     void tenThousandClaimsCostNoTrafficWhileHeldAndOneMoreIsRefused() {
-        start(3, 1);
+        start(3, seed());
         List<CompletableFuture<Optional<Claim>>> all = IntStream.range(0, Leases.MAX_CLAIMS)
                 .mapToObj(task -> at(1).tryClaim("task/" + task))
                 .toList();
@@ -229,7 +236,7 @@ class ClaimsTest {
 
     @Test
     void badNamesAreRefusedAtOnce() {
-        start(1, 1);
+        start(1, seed());
         for (String name : List.of("", "é".repeat(513), "half\ud800")) {
             assertThrows(IllegalArgumentException.class, () -> at(0).tryClaim(name));
         }

@@ -14,6 +14,9 @@ import dev.hearsay.api.lease.Holder;
 import dev.hearsay.api.lease.Lease;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.Seeded;
+import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import java.time.Duration;
@@ -33,13 +36,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Leases and claims through typos, deploys and short faults, in virtual time. Machines 0 to 2 vote. */
-class LeaseOperationsTest {
+class LeaseOperationsTest implements OneSeed {
     private final Map<Integer, String> lists = new HashMap<>();
     private SimulatedClusters pool;
 
     private SimulatedClustersBuilder builder(int nodes) {
         return SimulatedClusters.of(nodes)
-                .seed(1)
+                .seed(seed())
                 .seeds(0, 1, 2)
                 .voters(node -> List.of(lists.getOrDefault(node, "n0,n1,n2")));
     }
@@ -245,19 +248,18 @@ class LeaseOperationsTest {
         pool.resume(0).resume(1).await(() -> conditions(2).isEmpty(), ofSeconds(2));
     }
 
-    @Test
-    void votersThatStartedApartGrantSoonAfterTheHeal() {
-        for (int seed = 1; seed <= 10; seed++) {
-            pool = builder(5).seed(seed).seeds(0, 1, 2, 3, 4).start().crash(2).partition(List.of(0, 3), List.of(1, 4));
-            var wanted = at(0).hold("job");
-            pool.run(ofSeconds(19 + seed)).heal();
-            await(wanted);
-        }
+    @Seeded(10)
+    void votersThatStartedApartGrantSoonAfterTheHeal(long seed) {
+        pool = builder(5).seed(seed).seeds(0, 1, 2, 3, 4).start().crash(2).partition(List.of(0, 3), List.of(1, 4));
+        var wanted = at(0).hold("job");
+        pool.run(ofSeconds(20 + (seed - 1) % 10)).heal();
+        await(wanted);
     }
 
     @Test
     void cutLinkBlocksOnlyTheClaimsOfItsEnds() {
-        start(6);
+        // Through a tunnel, n3 could win the claim.
+        pool = LinkAccess.withoutTunnels(builder(6), node -> node == 3).start().run(ofSeconds(10));
         pool.cutLink(3, 5);
         var stuck = at(3).claim(List.of("job"));
         pool.run(ofSeconds(1));

@@ -8,11 +8,11 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
 import dev.hearsay.core.Event;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.Simulation;
 import dev.hearsay.sim.cluster.SimulatedClusters;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,8 +54,10 @@ class StateHandoffTest {
         return told;
     }
 
-    @SimulatedTest(nodes = 7, seeds = 3, loss = 0.05)
-    void all_writes_of_short_jobs_arrive(SimulatedClusters clusters) {
+    @Seeded(3)
+    void all_writes_of_short_jobs_arrive(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(7).seed(seed).loss(0.05).start();
         clusters.network(Network.lan().withLoss(0.05).withBandwidth(1_250_000));
         clusters.await(clusters.cluster(1).join("n0"), MINUTE);
         for (int job = 2; job < 7; job++) {
@@ -69,8 +71,9 @@ class StateHandoffTest {
                 () -> map(clusters, 0).size() == 10_000 && map(clusters, 1).size() == 10_000, MINUTE);
     }
 
-    @SimulatedTest(nodes = 4, seeds = 20)
-    void members_that_leave_together_do_not_rely_on_each_other(SimulatedClusters clusters) {
+    @Seeded(20)
+    void members_that_leave_together_do_not_rely_on_each_other(long seed) {
+        SimulatedClusters clusters = SimulatedClusters.of(4).seed(seed).start();
         clusters.joinAll(MINUTE).network(Network.lan().withBandwidth(125_000));
         List<CompletableFuture<Void>> leaves = new ArrayList<>();
         for (int node = 1; node < 4; node++) {
@@ -86,8 +89,9 @@ class StateHandoffTest {
         assertEquals(1500, map(clusters, 0).size());
     }
 
-    @SimulatedTest(nodes = 8, seeds = 20)
-    void a_leave_finds_the_one_member_that_answers(SimulatedClusters clusters) {
+    @Seeded(20)
+    void a_leave_finds_the_one_member_that_answers(long seed) {
+        SimulatedClusters clusters = SimulatedClusters.of(8).seed(seed).start();
         List<Event> told = handoffs(clusters.joinAll(MINUTE));
         for (int node = 2; node < 8; node++) {
             clusters.isolate(node);
@@ -99,13 +103,15 @@ class StateHandoffTest {
         assertEquals(List.of(new Event.StateHandedOff(true, 0)), told);
     }
 
-    @SimulatedTest(nodes = 2, seeds = 20)
-    void a_leave_outlasts_a_pause_of_the_only_heir(SimulatedClusters clusters) {
+    @Seeded(20)
+    void a_leave_outlasts_a_pause_of_the_only_heir(long seed) {
+        SimulatedClusters clusters = SimulatedClusters.of(2).seed(seed).start();
         leaveDuringPause(clusters, Duration.ZERO);
     }
 
-    @SimulatedTest(nodes = 2, seeds = 20)
-    void a_leave_waits_for_an_heir_that_has_just_been_declared_failed(SimulatedClusters clusters) {
+    @Seeded(20)
+    void a_leave_waits_for_an_heir_that_has_just_been_declared_failed(long seed) {
+        SimulatedClusters clusters = SimulatedClusters.of(2).seed(seed).start();
         leaveDuringPause(clusters, Duration.ofSeconds(7));
     }
 
@@ -121,8 +127,9 @@ class StateHandoffTest {
         assertNotNull(map(clusters, 0).get("large"));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 5)
-    void a_whole_cluster_leaves_without_waiting(SimulatedClusters clusters) {
+    @Seeded(5)
+    void a_whole_cluster_leaves_without_waiting(long seed) {
+        SimulatedClusters clusters = SimulatedClusters.of(3).seed(seed).start();
         write(clusters.joinAll(MINUTE), 0, 10);
         CompletableFuture<?>[] leaves =
                 clusters.clusters().stream().map(Cluster::leave).toArray(CompletableFuture[]::new);
@@ -130,8 +137,9 @@ class StateHandoffTest {
         clusters.await(CompletableFuture.allOf(leaves), Duration.ofSeconds(3));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 2)
-    void the_last_holder_waits_for_a_newcomer_that_is_still_fetching(SimulatedClusters clusters) {
+    @Seeded(2)
+    void the_last_holder_waits_for_a_newcomer_that_is_still_fetching(long seed) {
+        SimulatedClusters clusters = SimulatedClusters.of(3).seed(seed).start();
         clusters.await(clusters.cluster(1).join("n0"), MINUTE);
         write(clusters, 0, 8000);
         stop(clusters, 0, clusters.cluster(0).leave());
@@ -143,8 +151,9 @@ class StateHandoffTest {
         assertEquals(8000, map(clusters, 2).size());
     }
 
-    @SimulatedTest(nodes = 3, seeds = 2)
-    void an_heir_that_cannot_fetch_is_given_everything(SimulatedClusters clusters) {
+    @Seeded(2)
+    void an_heir_that_cannot_fetch_is_given_everything(long seed) {
+        SimulatedClusters clusters = SimulatedClusters.of(3).seed(seed).start();
         clusters.await(clusters.cluster(1).join("n0"), MINUTE);
         write(clusters, 0, 20_000);
         stop(clusters, 0, clusters.cluster(0).leave());
@@ -154,11 +163,13 @@ class StateHandoffTest {
         clusters.await(clusters.cluster(2).join("n1"), MINUTE);
         stop(clusters, 1, clusters.cluster(1).leave());
 
+        clusters.await(clusters.cluster(2).ready(), MINUTE);
         assertEquals(20_000, map(clusters, 2).size());
     }
 
-    @SimulatedTest(nodes = 3, seeds = 3)
-    void a_member_that_is_cut_off_leaves_in_time_and_tells_what_it_takes_with_it(SimulatedClusters clusters) {
+    @Seeded(3)
+    void a_member_that_is_cut_off_leaves_in_time_and_tells_what_it_takes_with_it(long seed) {
+        SimulatedClusters clusters = SimulatedClusters.of(3).seed(seed).start();
         List<Event> told = handoffs(clusters);
         write(clusters.joinAll(MINUTE).isolate(2), 2, 7);
 
@@ -167,8 +178,9 @@ class StateHandoffTest {
         assertEquals(List.of(new Event.StateHandedOff(false, 7)), told);
     }
 
-    @SimulatedTest(nodes = 2, seeds = 10)
-    void what_a_member_wrote_alone_spreads_at_its_first_join(SimulatedClusters clusters) {
+    @Seeded(10)
+    void what_a_member_wrote_alone_spreads_at_its_first_join(long seed) {
+        SimulatedClusters clusters = SimulatedClusters.of(2).seed(seed).start();
         // The newcomer has much to fetch before a comparison would give anything back.
         write(clusters, 0, 5000);
         clusters.await(clusters.cluster(1).state().fact("version", new byte[] {2}), MINUTE);

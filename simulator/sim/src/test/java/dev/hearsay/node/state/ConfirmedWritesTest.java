@@ -15,6 +15,7 @@ import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
@@ -35,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Writes that wait for other members, in virtual time. */
-class ConfirmedWritesTest {
+class ConfirmedWritesTest implements OneSeed {
     /** Without pushes, a write that arrives at once has come with its confirmation. */
     private static final StateConfig NO_PUSH = StateConfig.DEFAULTS.with(config -> config.mode = StateConfig.Mode.PULL);
 
@@ -47,8 +48,8 @@ class ConfirmedWritesTest {
 
     private SimulatedClusters pool;
 
-    private static SimulatedClustersBuilder members(int count) {
-        return SimulatedClusters.of(count).seed(1).state(NO_PUSH).together();
+    private SimulatedClustersBuilder members(int count) {
+        return SimulatedClusters.of(count).seed(seed()).state(NO_PUSH).together();
     }
 
     private void start(SimulatedClustersBuilder builder) {
@@ -90,7 +91,7 @@ class ConfirmedWritesTest {
     }
 
     private long lostInKills(int kills, int copies) {
-        start(SimulatedClusters.of(3).seed(1).seeds(0, 1, 2));
+        start(SimulatedClusters.of(3).seed(seed()).seeds(0, 1, 2));
         Random random = new Random(1);
         List<String> completed = new ArrayList<>();
         for (int kill = 0; kill < kills; kill++) {
@@ -187,7 +188,7 @@ class ConfirmedWritesTest {
 
     @Test
     void allIncludesANewcomerOfWhichTheWriterHasNotHeard() {
-        start(SimulatedClusters.of(3).seed(1).state(NO_PUSH));
+        start(SimulatedClusters.of(3).seed(seed()).state(NO_PUSH));
         await(pool.cluster(0).join(List.of(pool.address(1))));
         pool.run(ofSeconds(5));
         await(map(at(0).confirmedByAll()).put("k", "old"));
@@ -226,7 +227,7 @@ class ConfirmedWritesTest {
     }
 
     private void startWithANewcomerThatTheFirstMemberMisses(int count) {
-        start(SimulatedClusters.of(count).seed(1).state(NO_PUSH).config(NO_REPAIR));
+        start(SimulatedClusters.of(count).seed(seed()).state(NO_PUSH).config(NO_REPAIR));
         int newcomer = count - 1;
         for (int node = 1; node < newcomer; node++) {
             await(pool.cluster(node).join(List.of(pool.address(0))));
@@ -260,6 +261,10 @@ class ConfirmedWritesTest {
         start(members(9).config(NO_REPAIR));
         pool.isolate(nodes);
         await(pool.cluster(8).leave());
+        if (nodes[0] != 0) {
+            // The writer must know of the leave, but gossip can miss the few members that are in reach.
+            await(pool.cluster(0).join(List.of(pool.address(8))));
+        }
         pool.powerOff(8).run(ofSeconds(20)).heal();
         assertTrue(pool.cluster(nodes[0]).member("n8").orElseThrow().status().live());
     }
@@ -441,7 +446,7 @@ class ConfirmedWritesTest {
 
     @Test
     void memberThatIsStillJoiningDoesNotConfirmAlone() {
-        pool = SimulatedClusters.of(2).seed(1).seeds(0).start().pause(0);
+        pool = SimulatedClusters.of(2).seed(seed()).seeds(0).start().pause(0);
         var write = map(at(1).confirmedByAll(ofSeconds(1))).put("k", "v");
         pool.run(ofSeconds(5));
         assertFalse(write.isDone());
@@ -471,7 +476,7 @@ class ConfirmedWritesTest {
     @Test
     void confirmedRemovalCoversAValueThatHasNotArrived() {
         Duration minute = Duration.ofMinutes(1);
-        SimulatedClusters three = SimulatedClusters.of(3).seed(1).start().joinAll(minute);
+        SimulatedClusters three = SimulatedClusters.of(3).seed(seed()).start().joinAll(minute);
         three.isolate(2)
                 .await(
                         three.cluster(0)
