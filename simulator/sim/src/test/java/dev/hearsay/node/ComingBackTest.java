@@ -8,12 +8,11 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the others make of a member that has left, restarted or paused, and is back. */
 @SuppressWarnings("FutureReturnValueIgnored") // What the others see is the result.
@@ -24,9 +23,8 @@ class ComingBackTest {
         return node.services().instances("web").size();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
-    void theNextProcessOfAMemberThatLeftIsNeverLeaving(int seed) {
+    @Seeded(3)
+    void theNextProcessOfAMemberThatLeftIsNeverLeaving(long seed) {
         SimulatedClusters pool = SimulatedClusters.of(4).seed(seed).together().start();
         for (int node = 2; node < 4; node++) {
             pool.await(pool.cluster(node).leave(), SOON);
@@ -44,9 +42,8 @@ class ComingBackTest {
         pool.clusters().forEach(node -> assertEquals(2, instances(node)));
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
-    void theInstancesOfARestartedMemberDoNotPassAgain(int seed) {
+    @Seeded(3)
+    void theInstancesOfARestartedMemberDoNotPassAgain(long seed) {
         SimulatedClusters pool = SimulatedClusters.of(5).seed(seed).together().start();
         pool.cluster(1).services().register(Service.of("web", 80));
         pool.run(SOON).await(pool.cluster(1).announceRestart(Duration.ofMinutes(1)), SOON);
@@ -59,9 +56,8 @@ class ComingBackTest {
         pool.await(() -> instances(pool.cluster(0)) == 1, SOON);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
-    void aDampedMemberThatAnswersIsReachedAndSoonShownAgain(int seed) {
+    @Seeded(3)
+    void aDampedMemberThatAnswersIsReachedAndSoonShownAgain(long seed) {
         SimulatedClusters pool = SimulatedClusters.of(5).seed(seed).together().start();
         List<String> heard = new ArrayList<>();
         pool.cluster(4).topic("t", Codec.TEXT).subscribe(message -> heard.add(message.payload()));

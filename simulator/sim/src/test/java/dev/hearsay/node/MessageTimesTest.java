@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.Map;
@@ -13,15 +14,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The times that the manual promises for members, requests and topics. Each counts from its fault. */
 @SuppressWarnings("FutureReturnValueIgnored") // What arrives is the result.
 class MessageTimesTest {
     /** The hold is looked at once a protocol period, and the news of the return needs up to another. */
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @Seeded(4)
     void dampedMemberIsShownAgain45SecondsAfterItsLastPause(long seed) {
         SimulatedClusters pool = SimulatedClusters.of(5).seed(seed).together().start();
         for (int pause = 0; pause < 3; pause++) {
@@ -36,12 +34,11 @@ class MessageTimesTest {
                 ofSeconds(3));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @Seeded(4)
     void deadConnectionInUseFailsItsCallsWithinNineSeconds(long seed) {
         SimulatedClusters pool = SimulatedClusters.of(2).seed(seed).together().start();
         pool.scheduler(0).scheduleAtFixedRate(() -> echo(pool), 0, 200, TimeUnit.MILLISECONDS);
-        pool.run(ofMillis(3000 + 370 * seed)).dropConnections(1);
+        pool.run(ofMillis(3000 + 370 * (seed % 16))).dropConnections(1);
         pool.await("the dead connection stays in use", echo(pool)::isCompletedExceptionally, ofSeconds(9));
         pool.await(echo(pool), ofMillis(100));
     }
@@ -50,16 +47,14 @@ class MessageTimesTest {
         return pool.cluster(0).request("n1", RequestType.ECHO, new byte[1]);
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @Seeded(4)
     void topicDeliversWithin30SecondsOfDroppedConnections(long seed) {
         Stream stream = new Stream(seed);
         stream.pool.dropConnections(seed % 2 == 0 ? 0 : stream.busiestRelay());
         stream.assertNextMessageArrives();
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @Seeded(4)
     void topicDeliversWithin30SecondsOfTheLossOfARelay(long seed) {
         Stream stream = new Stream(seed);
         int relay = stream.busiestRelay();

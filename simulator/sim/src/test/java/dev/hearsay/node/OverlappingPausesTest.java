@@ -4,9 +4,8 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
-import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,10 +14,10 @@ import java.util.stream.IntStream;
 
 /** Members that resume together hold old suspicions and verdicts. The simulator fails on a verdict against a healthy member. */
 class OverlappingPausesTest {
-    @SimulatedTest(nodes = 12, seeds = 10)
-    void membersThatResumeTogetherDoNotConfirmEachOthersOldNews(SimulatedClustersBuilder builder) {
-        SimulatedClusters pool = builder.together().start();
-        Random random = new Random(pool.seed());
+    @Seeded(10)
+    void membersThatResumeTogetherDoNotConfirmEachOthersOldNews(long seed) {
+        SimulatedClusters pool = SimulatedClusters.of(12).seed(seed).together().start();
+        Random random = new Random(seed);
         List<Integer> order =
                 new ArrayList<>(IntStream.range(0, pool.size()).boxed().toList());
         for (int round = 0; round < 3; round++) {

@@ -8,9 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
-import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import dev.hearsay.wire.Tags;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +20,10 @@ class ProcessIdTest {
         return clusters.run(ofSeconds(3)).cluster(0).member("n1").orElseThrow();
     }
 
-    @SimulatedTest(nodes = 3, seeds = 3)
-    void onlyARestartMakesAnotherProcess(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.together().start();
+    @Seeded(3)
+    void onlyARestartMakesAnotherProcess(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(3).seed(seed).together().start();
         ClusterMember first = seen(clusters);
         for (int i = 0; i < 10; i++) {
             clusters.await(clusters.cluster(1).tag("load", "" + i), ofSeconds(5));
@@ -36,9 +36,10 @@ class ProcessIdTest {
         assertFalse(seen(clusters).isSameProcess(first));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1)
-    void theIdStaysBesideTheLongestTagsAndTheAnnouncementOfARestart(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.together().start();
+    @Seeded
+    void theIdStaysBesideTheLongestTagsAndTheAnnouncementOfARestart(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(2).seed(seed).together().start();
         Cluster node = clusters.cluster(1);
         clusters.await(node.services().register(Service.of("web", 80)), ofSeconds(5));
         ClusterMember first = seen(clusters);
@@ -53,9 +54,10 @@ class ProcessIdTest {
         assertTrue(seen(clusters).isSameProcess(first));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 3)
-    void aNewProcessIsNeverListedWithTheServicesOfTheOldOne(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.together().start();
+    @Seeded(3)
+    void aNewProcessIsNeverListedWithTheServicesOfTheOldOne(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(3).seed(seed).together().start();
         clusters.await(clusters.cluster(1).services().register(Service.of("web", 80)), ofSeconds(5));
         ClusterMember first = seen(clusters);
         var _ = clusters.crash(1).restart(1).join("n0");

@@ -8,11 +8,12 @@ import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.HeartbeatConfig;
 import dev.hearsay.core.Reach;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** A node that is cut off from all others, or outlives them, knows it; nobody else believes such a thing. */
 @Tag("slow")
@@ -62,23 +63,23 @@ class AloneTest {
         sim.runUntil(() -> sim.node(0).core().members().live() == 1, TWO_MINUTES);
     }
 
-    @Test
-    void who_outlives_all_others_knows_it_within_ten_seconds_and_soon_gives_them_up() {
-        Seeds.each(50, seed -> {
+    @Seeded(50)
+    void who_outlives_all_others_knows_it_within_ten_seconds_and_soon_gives_them_up(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             int nodes = 2 + (int) (seed % 40);
             outlives(nodes, seed, sim -> crash(sim, nodes));
             outlives(nodes, seed, sim -> powerOff(sim, nodes));
         });
     }
 
-    @Test
-    void so_does_the_last_of_280() {
-        outlives(280, 5, sim -> powerOff(sim, 280));
+    @Seeded
+    void so_does_the_last_of_280(long seed) {
+        outlives(280, seed, sim -> powerOff(sim, 280));
     }
 
-    @Test
-    void who_is_cut_off_knows_it_within_ten_seconds_and_finds_the_others_again() {
-        Seeds.each(50, seed -> {
+    @Seeded(50)
+    void who_is_cut_off_knows_it_within_ten_seconds_and_finds_the_others_again(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             int nodes = 3 + (int) (seed % 40);
             Simulation sim = warm(nodes, seed);
             Heard heard = Heard.in(sim);
@@ -95,21 +96,21 @@ class AloneTest {
         });
     }
 
-    @Test
-    void who_counts_heartbeats_knows_it_as_soon() {
+    @Seeded(10)
+    void who_counts_heartbeats_knows_it_as_soon(RandomSeeds seeds) {
         Config config = Config.lan().toBuilder()
                 .heartbeats(HeartbeatConfig.DEFAULTS.withDetector(HeartbeatConfig.Detector.HEARTBEAT))
                 .build();
-        Seeds.each(10, seed -> {
-            Simulation sim = warm(2 + 5 * (int) seed, seed, config);
+        seeds.inParallel(seed -> {
+            Simulation sim = warm(7 + 5 * (int) ((seed - 1) % 10), seed, config);
             powerOff(sim, sim.nodes().size());
             sim.runUntil(() -> alone(sim), TEN_SECONDS);
         });
     }
 
-    @Test
-    void losses_pauses_and_overload_make_nobody_believe_that_it_is_alone() {
-        Seeds.each(50, seed -> {
+    @Seeded(50)
+    void losses_pauses_and_overload_make_nobody_believe_that_it_is_alone(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = warm(3 + (int) (seed % 20), seed);
             Heard heard = Heard.in(sim);
             sim.loss(0.3).run(Duration.ofMinutes(2));
@@ -119,18 +120,18 @@ class AloneTest {
         });
     }
 
-    @Test
-    void who_stays_behind_when_all_others_leave_misses_nobody() {
-        Simulation sim = warm(4, 3);
+    @Seeded
+    void who_stays_behind_when_all_others_leave_misses_nobody(long seed) {
+        Simulation sim = warm(4, seed);
         Heard heard = Heard.in(sim);
         sim.leave(1).leave(2).leave(3).run(Duration.ofMinutes(3));
         assertEquals(List.of(), heard.all(Event.ReachChanged.class));
     }
 
     /** A third of the members is gone: two in a row are silent soon, and everybody asks 32 others, once in 32 periods at most. */
-    @Test
-    void while_somebody_answers_the_number_of_probes_at_most_doubles() {
-        Simulation sim = warm(90, 8);
+    @Seeded
+    void while_somebody_answers_the_number_of_probes_at_most_doubles(long seed) {
+        Simulation sim = warm(90, seed);
         sim.nodes(60, 90).forEach(node -> sim.powerOff(node.index()));
         long before = probes(sim);
         sim.run(Duration.ofSeconds(32));

@@ -7,11 +7,12 @@ import dev.hearsay.core.Config;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -50,16 +51,16 @@ class AwayTest {
         return seen != null && seen.state() == MemberState.SUSPECT;
     }
 
-    @Test
-    void a_suspicion_that_ended_while_this_node_was_away_is_no_verdict() {
-        Seeds.each(Seeds.MANY, seed -> assertEquals(0, wrongVerdicts(Config.lan(), seed)));
+    @Seeded(value = 10, full = 200)
+    void a_suspicion_that_ended_while_this_node_was_away_is_no_verdict(RandomSeeds seeds) {
+        seeds.inParallel(seed -> assertEquals(0, wrongVerdicts(Config.lan(), seed)));
     }
 
-    @Test
-    void without_the_measure_it_is_sometimes_one() {
+    @Seeded(10)
+    void without_the_measure_it_is_sometimes_one(RandomSeeds seeds) {
         Config blind = Config.lan().toBuilder().measuredHealth(false).build();
         AtomicLong wrong = new AtomicLong();
-        Seeds.each(10, seed -> wrong.addAndGet(wrongVerdicts(blind, seed)));
+        seeds.inParallel(seed -> wrong.addAndGet(wrongVerdicts(blind, seed)));
         assertTrue(wrong.get() > 0, "no wrong verdicts: the other test proves nothing");
     }
 
@@ -79,23 +80,27 @@ class AwayTest {
         return heard.all(Event.MemberFailed.class).size();
     }
 
+    @Seeded(10)
     @ParameterizedTest
     @ValueSource(ints = {0, 120, 280})
-    void a_node_that_was_away_at_the_verdict_on_a_killed_process_accepts_it(int delayMillis) {
-        Seeds.each(10, seed -> assertEquals(MEMBERS - 1, informedOfKill(seed, delayMillis, List.of(5))));
+    void a_node_that_was_away_at_the_verdict_on_a_killed_process_accepts_it(int delayMillis, RandomSeeds seeds) {
+        seeds.inParallel(seed -> assertEquals(MEMBERS - 1, informedOfKill(seed, delayMillis, List.of(5))));
     }
 
+    @Seeded(10)
     @ParameterizedTest
     @ValueSource(ints = {120, 200, 280})
-    void a_stall_of_all_nodes_between_the_refusals_does_not_lose_the_verdict(int delayMillis) {
-        Seeds.each(10, seed -> assertEquals(MEMBERS - 1, informedOfKill(seed, delayMillis, SURVIVORS)));
+    void a_stall_of_all_nodes_between_the_refusals_does_not_lose_the_verdict(int delayMillis, RandomSeeds seeds) {
+        seeds.inParallel(seed -> assertEquals(MEMBERS - 1, informedOfKill(seed, delayMillis, SURVIVORS)));
     }
 
     /** The second connections begin about 150 ms after the kill, so some refusals wait through the stall. */
+    @Seeded(10)
     @ParameterizedTest
     @ValueSource(longs = {150_400, 150_700, 151_000})
-    void a_refusal_that_waited_through_a_stall_does_not_condemn_a_process_that_was_back_in_time(long delayMicros) {
-        Seeds.each(10, seed -> {
+    void a_refusal_that_waited_through_a_stall_does_not_condemn_a_process_that_was_back_in_time(
+            long delayMicros, RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = settled(seed);
             Heard heard = Heard.in(sim);
             sim.crash(7).run(Duration.ofNanos(delayMicros * 1000));
@@ -107,9 +112,9 @@ class AwayTest {
         });
     }
 
-    @Test
-    void every_pause_of_half_a_probe_timeout_is_noticed_by_the_node_itself() {
-        Simulation sim = Simulation.of(5).seed(9).start();
+    @Seeded
+    void every_pause_of_half_a_probe_timeout_is_noticed_by_the_node_itself(long seed) {
+        Simulation sim = Simulation.of(5).seed(seed).start();
         sim.joinAll().run(Duration.ofSeconds(5));
         for (int millis : List.of(100, 249, 250, 3_000)) {
             sim.pause(2).run(Duration.ofMillis(millis)).resume(2).run(Duration.ofSeconds(3));

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Event;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
@@ -110,10 +112,10 @@ class BandwidthTest {
         return sim.totals().streamBytes();
     }
 
-    @Test
-    void a_member_behind_a_congested_uplink_costs_nobody_else_anything_and_comes_back() {
+    @Seeded(50)
+    void a_member_behind_a_congested_uplink_costs_nobody_else_anything_and_comes_back(RandomSeeds seeds) {
         AtomicLong dropped = new AtomicLong();
-        Seeds.each(50, seed -> {
+        seeds.inParallel(seed -> {
             Network modem = Network.lan().withBandwidth(60).withQueueBytes(500);
             Zones zones = Zones.sizes(1, 9).oneWay(0, 1, modem);
             Simulation sim = Simulation.of(10).seed(seed).zones(zones).warm().start();

@@ -5,11 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Message;
+import dev.hearsay.seeds.OneSeed;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** What a listener hears of what becomes of packets. */
-class CarriedTest {
+class CarriedTest implements OneSeed {
     private static final class Post implements Simulation.Listener {
         private int sent;
         private int arriving;
@@ -46,8 +47,8 @@ class CarriedTest {
                 hash, start().listen(new Post()).run(Duration.ofSeconds(10)).traceHash());
     }
 
-    private static Simulation start() {
+    private Simulation start() {
         Network network = new Network(Latency.uniform(Duration.ofMillis(2), Duration.ofMillis(8)), 0.1, 0);
-        return Simulation.of(20).seed(1).network(network).warm().start();
+        return Simulation.of(20).seed(seed()).network(network).warm().start();
     }
 }

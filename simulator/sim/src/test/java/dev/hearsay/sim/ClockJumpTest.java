@@ -10,6 +10,8 @@ import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** Wall clocks that are set while members write to shared state, or were wrong when a process began. */
 @Tag("slow")
@@ -78,10 +79,10 @@ class ClockJumpTest {
         return events;
     }
 
-    @Test
-    void
-            what_a_member_writes_while_its_clock_is_ahead_gets_to_all_when_it_is_set_back_and_what_they_did_since_stands() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void what_a_member_writes_while_its_clock_is_ahead_gets_to_all_when_it_is_set_back_and_what_they_did_since_stands(
+            RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = cluster(5, seed).start();
             List<Event> events = listen(sim);
             for (String key : List.of("kept", "changed", "deleted", "gone")) {
@@ -146,9 +147,9 @@ class ClockJumpTest {
         });
     }
 
-    @Test
-    void likewise_if_two_of_five_were_ahead_together() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void likewise_if_two_of_five_were_ahead_together(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = cluster(5, seed).start();
             sim.run(Duration.ofSeconds(10));
             set(sim, 0, JUMP);
@@ -177,9 +178,9 @@ class ClockJumpTest {
         });
     }
 
-    @Test
-    void if_all_were_ahead_they_write_on_when_they_are_set_back() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void if_all_were_ahead_they_write_on_when_they_are_set_back(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = cluster(5, seed).start();
             for (int i = 0; i < 5; i++) {
                 set(sim, i, JUMP);
@@ -207,9 +208,9 @@ class ClockJumpTest {
         });
     }
 
-    @Test
-    void a_clock_that_is_set_back_though_it_was_right_loses_nothing() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void a_clock_that_is_set_back_though_it_was_right_loses_nothing(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = cluster(5, seed).start();
             put(sim, 1, "a", "first");
             put(sim, 0, "b", "first");
@@ -232,9 +233,9 @@ class ClockJumpTest {
     }
 
     /** A machine without a battery: its clock is set after the process has begun. */
-    @Test
-    void a_process_whose_clock_is_behind_reads_and_overwrites_its_store() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void a_process_whose_clock_is_behind_reads_and_overwrites_its_store(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             long[] behind = new long[1];
             Simulation sim = cluster(1, seed)
                     .durable(node -> true)
@@ -260,9 +261,9 @@ class ClockJumpTest {
         });
     }
 
-    @Test
-    void writes_by_a_clock_that_was_ahead_survive_a_restart_and_can_be_overwritten() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void writes_by_a_clock_that_was_ahead_survive_a_restart_and_can_be_overwritten(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             long[] ahead = {JUMP.toMillis()};
             Simulation sim = cluster(3, seed)
                     .durable(node -> true)
@@ -292,9 +293,9 @@ class ClockJumpTest {
      * Each key is written once, and perhaps deleted once by somebody who has it: so there is only one right end. But for those that are set, clocks are
      * closer together than the steps: else nobody could tell what was first when they have been set right.
      */
-    @Test
-    void whatever_clocks_do_nothing_is_lost_and_nothing_comes_back() {
-        Seeds.each(Seeds.scaled(2 * SEEDS), seed -> {
+    @Seeded(value = 5, full = 100)
+    void whatever_clocks_do_nothing_is_lost_and_nothing_comes_back(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Prng random = new Prng(seed * 31);
             int nodes = 3 + random.below(5);
             Simulation sim = cluster(nodes, seed)
@@ -335,9 +336,9 @@ class ClockJumpTest {
         });
     }
 
-    @Test
-    void a_later_write_beats_one_that_a_single_wrong_clock_made_before_it_heard_any_other() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void a_later_write_beats_one_that_a_single_wrong_clock_made_before_it_heard_any_other(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = cluster(5, seed)
                     .clockErrors(node -> node.index() == 0 ? JUMP : Duration.ZERO)
                     .start();
@@ -351,9 +352,9 @@ class ClockJumpTest {
         });
     }
 
-    @Test
-    void a_later_write_stands_although_two_members_with_wrong_clocks_had_overwritten_each_other() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void a_later_write_stands_although_two_members_with_wrong_clocks_had_overwritten_each_other(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = cluster(5, seed).start();
             set(sim, 0, JUMP);
             set(sim, 1, JUMP);

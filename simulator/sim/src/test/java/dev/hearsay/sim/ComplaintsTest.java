@@ -11,10 +11,11 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.Versions;
 import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /**
  * What users of memberlist and Serf have complained about for years, each under the number where it was asked, each over
@@ -33,9 +34,9 @@ class ComplaintsTest {
     }
 
     /** And consul#733, #4879, #6897, cortex#2130: a pod that comes back under a new address before anybody missed it. */
-    @Test
-    void memberlist_157_a_restart_at_another_address_wins_while_the_old_one_is_still_believed_alive() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void memberlist_157_a_restart_at_another_address_wins_while_the_old_one_is_still_believed_alive(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(8, seed);
             sim.crash(5).run(Duration.ofMillis(300)).restartElsewhere(5).join(5, 0);
             sim.runUntil(
@@ -48,9 +49,9 @@ class ComplaintsTest {
     }
 
     /** The other half: as long as the holder answers, a second process of its name stays outside. */
-    @Test
-    void memberlist_157_a_second_process_does_not_take_the_name_of_one_that_answers() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void memberlist_157_a_second_process_does_not_take_the_name_of_one_that_answers(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(6).seed(seed).hostile().start();
             sim.joinAll().awaitAgreement(REPAIRED);
             Heard heard = Heard.in(sim);
@@ -67,13 +68,13 @@ class ComplaintsTest {
     }
 
     /** And wesher#11, gravity#2100, antrea#4491, metallb#662. Gossip is slowed down, as hours are many rounds of it. */
-    @Test
-    void serf_605_a_partition_of_two_hours_heals_by_itself() {
+    @Seeded(value = 10, full = 200)
+    void serf_605_a_partition_of_two_hours_heals_by_itself(RandomSeeds seeds) {
         Config slow = Config.wan().toBuilder()
                 .gossipInterval(Duration.ofSeconds(2))
                 .reconnectInterval(Duration.ofSeconds(60))
                 .build();
-        Seeds.each(Seeds.MANY, seed -> {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(6).seed(seed).config(slow).start();
             sim.joinAll().awaitAgreement(Duration.ofMinutes(10));
             sim.partition(sim.nodes(0, 2), sim.nodes(2, 6)).run(Duration.ofHours(2));
@@ -84,9 +85,9 @@ class ComplaintsTest {
     }
 
     /** And memberlist#242, consul#4195: whoever is cut off must notice, not only those who miss it. */
-    @Test
-    void serf_627_a_node_that_is_cut_off_does_not_go_on_to_see_the_others_alive() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void serf_627_a_node_that_is_cut_off_does_not_go_on_to_see_the_others_alive(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(8, seed);
             sim.partition(sim.nodes(3, 4), List.of(sim.node(0), sim.node(1), sim.node(2), sim.node(4), sim.node(5)));
             sim.partition(sim.nodes(3, 4), sim.nodes(6, 8));
@@ -96,9 +97,9 @@ class ComplaintsTest {
     }
 
     /** memberlist's probe ends without a verdict when its packet cannot be sent: such a member stays alive for ever. */
-    @Test
-    void a_member_that_nobody_can_send_a_packet_to_is_given_up_all_the_same() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void a_member_that_nobody_can_send_a_packet_to_is_given_up_all_the_same(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(8, seed);
             sim.loseRoutes(others(sim, 5), sim.nodes(5, 6)).powerOff(5);
             sim.runUntil(() -> others(sim, 5).stream().allMatch(node -> seesDead(node, "n5")), Duration.ofSeconds(60));
@@ -106,9 +107,9 @@ class ComplaintsTest {
         });
     }
 
-    @Test
-    void a_member_that_one_other_cannot_send_a_packet_to_is_vouched_for_at_once() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void a_member_that_one_other_cannot_send_a_packet_to_is_vouched_for_at_once(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(8, seed);
             Heard heard = Heard.in(sim);
             sim.loseRoutes(sim.nodes(0, 1), sim.nodes(5, 6)).run(Duration.ofSeconds(60));
@@ -131,9 +132,9 @@ class ComplaintsTest {
     }
 
     /** Everything is restarted at once, as by a deployment or a power cut, and each process knows one seed. */
-    @Test
-    void all_are_restarted_at_once_and_nobody_is_lost_or_damped() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void all_are_restarted_at_once_and_nobody_is_lost_or_damped(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(12, seed);
             Heard heard = Heard.in(sim);
             for (int round = 0; round < 3; round++) {
@@ -149,9 +150,9 @@ class ComplaintsTest {
     }
 
     /** A restart is no flap, however often: each is given up before it comes back. */
-    @Test
-    void members_that_are_restarted_again_and_again_are_not_damped() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void members_that_are_restarted_again_and_again_are_not_damped(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(6, seed);
             Heard heard = Heard.in(sim);
             for (int round = 0; round < 4; round++) {
@@ -163,9 +164,9 @@ class ComplaintsTest {
     }
 
     /** Each change of metadata raises the incarnation, so that the next process starts behind the last one. */
-    @Test
-    void members_that_change_their_metadata_often_are_not_damped_either_when_they_are_restarted() {
-        Seeds.each(50, seed -> {
+    @Seeded(50)
+    void members_that_change_their_metadata_often_are_not_damped_either_when_they_are_restarted(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(6).seed(seed).forgetful().start();
             sim.joinAll().awaitAgreement(REPAIRED);
             Heard heard = Heard.in(sim);
@@ -181,9 +182,9 @@ class ComplaintsTest {
     }
 
     /** When half of the others fail and return together, it is the network that flaps. */
-    @Test
-    void partitions_that_come_again_and_again_damp_nobody() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void partitions_that_come_again_and_again_damp_nobody(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(9, seed);
             Heard heard = Heard.in(sim);
             for (int round = 0; round < 4; round++) {
@@ -195,13 +196,13 @@ class ComplaintsTest {
     }
 
     /** They were never forgotten: push/pulls grew until their limit was hit, and then nobody could join. */
-    @Test
-    void memberlist_253_members_that_left_are_reaped() {
+    @Seeded(value = 10, full = 200)
+    void memberlist_253_members_that_left_are_reaped(RandomSeeds seeds) {
         Config soon = Config.lan().toBuilder()
                 .reapLeftAfter(Duration.ofSeconds(60))
                 .reapFailedAfter(Duration.ofSeconds(60))
                 .build();
-        Seeds.each(Seeds.MANY, seed -> {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(8).seed(seed).config(soon).start();
             sim.joinAll().awaitAgreement(REPAIRED);
             sim.leave(2).leave(3).leave(4).crash(5).awaitAllSee(4, DETECTED);
@@ -214,9 +215,9 @@ class ComplaintsTest {
     }
 
     /** memberlist believes them, and from then on every push/pull of that node fails. */
-    @Test
-    void a_member_with_impossible_versions_is_not_believed_and_poisons_no_push_pull() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void a_member_with_impossible_versions_is_not_believed_and_poisons_no_push_pull(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(5).seed(seed).hostile().start();
             sim.join(1, 0).join(2, 0).join(3, 0).run(Duration.ofSeconds(10));
             Address elsewhere = Address.ipv4(10, 9, 9, 9, 7946);

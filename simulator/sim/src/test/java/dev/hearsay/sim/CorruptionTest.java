@@ -8,6 +8,8 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.Prng;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
@@ -45,9 +47,9 @@ class CorruptionTest {
     }
 
     /** Nothing is on its way any more when all have crashed. */
-    @Test
-    void every_corrupted_packet_is_counted_and_one_that_is_refused_reaches_nobody() {
-        Simulation sim = twenty(1, Network.lan().withCorruption(SHARE)).run(Duration.ofMinutes(2));
+    @Seeded
+    void every_corrupted_packet_is_counted_and_one_that_is_refused_reaches_nobody(long seed) {
+        Simulation sim = twenty(seed, Network.lan().withCorruption(SHARE)).run(Duration.ofMinutes(2));
         for (SimNode node : sim.nodes()) {
             sim.crash(node.index());
         }
@@ -59,11 +61,11 @@ class CorruptionTest {
         assertTrue(totals.packetsRefused() > 0 && totals.packetsRefused() <= totals.packetsCorrupted());
     }
 
-    @Test
-    void a_fifth_of_all_packets_corrupted_and_refused_is_like_a_fifth_lost() {
+    @Seeded(20)
+    void a_fifth_of_all_packets_corrupted_and_refused_is_like_a_fifth_lost(RandomSeeds seeds) {
         AtomicLong lost = new AtomicLong();
         AtomicLong corrupted = new AtomicLong();
-        Seeds.each(20, seed -> {
+        seeds.inParallel(seed -> {
             lost.addAndGet(askedOthers(twenty(seed, Network.lan().withLoss(SHARE))));
             corrupted.addAndGet(askedOthers(Simulation.of(20)
                     .seed(seed)
@@ -77,11 +79,11 @@ class CorruptionTest {
     }
 
     /** Pings and acks have no checksum, and of their bits some mean little: a coordinate, or where nobody looks. */
-    @Test
-    void what_was_corrupted_and_can_be_read_spares_probes_about_every_fourth_time() {
+    @Seeded(20)
+    void what_was_corrupted_and_can_be_read_spares_probes_about_every_fourth_time(RandomSeeds seeds) {
         AtomicLong lost = new AtomicLong();
         AtomicLong corrupted = new AtomicLong();
-        Seeds.each(20, seed -> {
+        seeds.inParallel(seed -> {
             lost.addAndGet(askedOthers(twenty(seed, Network.lan().withLoss(SHARE))));
             corrupted.addAndGet(askedOthers(twenty(seed, Network.lan().withCorruption(SHARE))));
         });
@@ -102,10 +104,10 @@ class CorruptionTest {
         return asked.get();
     }
 
-    @Test
-    void a_cluster_on_a_network_that_corrupts_a_fifth_keeps_its_promises_and_agrees_when_that_ends() {
+    @Seeded(value = 10, full = 200)
+    void a_cluster_on_a_network_that_corrupts_a_fifth_keeps_its_promises_and_agrees_when_that_ends(RandomSeeds seeds) {
         AtomicLong misdirected = new AtomicLong();
-        Seeds.each(Seeds.MANY, seed -> {
+        seeds.inParallel(seed -> {
             Simulation sim = twenty(seed, Network.lan().withCorruption(SHARE)).run(Duration.ofMinutes(1));
             sim.crash(7).run(Duration.ofMinutes(1));
             sim.nodes(0, 7)

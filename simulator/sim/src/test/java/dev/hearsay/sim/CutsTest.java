@@ -2,6 +2,8 @@ package dev.hearsay.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -60,9 +62,9 @@ class CutsTest {
         assertEquals(true, reaches(sim, 0, 1));
     }
 
-    @Test
-    void members_are_excused_until_the_last_cut_around_them_is_healed() {
-        Seeds.each(50, seed -> {
+    @Seeded(50)
+    void members_are_excused_until_the_last_cut_around_them_is_healed(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(12).seed(seed).warm().start();
             Cut first = sim.cuts().partition(sim.nodes(0, 4), sim.nodes(4, 12));
             sim.run(Duration.ofSeconds(30));

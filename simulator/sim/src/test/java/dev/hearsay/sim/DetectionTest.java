@@ -6,12 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Config;
 import dev.hearsay.core.Event;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** How fast one of twenty members is missed, by how it is gone; and who is spared. */
 @Tag("slow")
@@ -24,11 +25,10 @@ class DetectionTest {
         STOPPED
     }
 
-    /** Until all others list it as failed: milliseconds, in order. */
-    private static List<Long> untilAllKnow(Config config, Fault fault) {
+    /** Until all others list it as failed: milliseconds, in order. The first probe varies so much that a median needs 100 seeds. */
+    private static List<Long> untilAllKnow(RandomSeeds seeds, Config config, Fault fault) {
         List<Long> millis = Collections.synchronizedList(new ArrayList<>());
-        // The wait for the first probe spreads too widely for a median of fewer.
-        Seeds.each(Math.max(100, Seeds.MANY), seed -> {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(config, seed);
             if (fault == Fault.KILLED) {
                 sim.crash(VICTIM);
@@ -57,26 +57,27 @@ class DetectionTest {
                 () -> "median " + m + " ms, 90th percentile " + p + " ms, worst " + millis.get(millis.size() - 1));
     }
 
-    @Test
-    void a_killed_process_is_missed_by_all_within_a_third_of_a_second() {
-        within(untilAllKnow(Config.lan(), Fault.KILLED), 330, 333);
+    @Seeded(value = 100, full = 200)
+    void a_killed_process_is_missed_by_all_within_a_third_of_a_second(RandomSeeds seeds) {
+        within(untilAllKnow(seeds, Config.lan(), Fault.KILLED), 330, 333);
     }
 
-    @Test
-    void a_stopped_process_is_missed_by_all_within_five_seconds() {
-        within(untilAllKnow(Config.lan(), Fault.STOPPED), 5_000, 7_000);
+    @Seeded(value = 100, full = 200)
+    void a_stopped_process_is_missed_by_all_within_five_seconds(RandomSeeds seeds) {
+        within(untilAllKnow(seeds, Config.lan(), Fault.STOPPED), 5_000, 7_000);
     }
 
-    @Test
-    void memberlists_own_settings_take_as_long_as_memberlist() {
-        within(untilAllKnow(Config.memberlist(), Fault.KILLED), 8_000, 9_500);
+    @Seeded(value = 100, full = 200)
+    void memberlists_own_settings_take_as_long_as_memberlist(RandomSeeds seeds) {
+        within(untilAllKnow(seeds, Config.memberlist(), Fault.KILLED), 8_000, 9_500);
         assertTrue(
-                untilAllKnow(Config.memberlist(), Fault.STOPPED).get(0) >= 5_200, "sooner than the shortest suspicion");
+                untilAllKnow(seeds, Config.memberlist(), Fault.STOPPED).get(0) >= 5_200,
+                "sooner than the shortest suspicion");
     }
 
-    @Test
-    void a_process_that_is_back_within_the_gone_timeout_is_not_given_up() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void a_process_that_is_back_within_the_gone_timeout_is_not_given_up(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(Config.lan(), seed);
             Heard heard = Heard.in(sim);
             // Steps of 15 ms, down from the last moment.
@@ -87,12 +88,12 @@ class DetectionTest {
         });
     }
 
-    @Test
-    void a_late_confirmation_is_not_taken_for_a_local_pause() {
+    @Seeded(value = 10, full = 200)
+    void a_late_confirmation_is_not_taken_for_a_local_pause(RandomSeeds seeds) {
         // Confirmations come only in turn, and the eighth usually after the deadline that it sets.
         Config config =
                 Config.lan().toBuilder().secondOpinions(0).confirmations(8).build();
-        Seeds.each(Seeds.MANY, seed -> {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(config, seed);
             sim.listen(new Simulation.Listener() {
                 @Override
@@ -104,9 +105,9 @@ class DetectionTest {
         });
     }
 
-    @Test
-    void pauses_below_the_shortest_suspicion_cost_nobody_its_place() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void pauses_below_the_shortest_suspicion_cost_nobody_its_place(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(Config.lan(), seed);
             Heard heard = Heard.in(sim);
             for (int i = 0; i < 3; i++) {

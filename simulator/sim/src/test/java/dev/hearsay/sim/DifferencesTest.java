@@ -6,11 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** Push/pull by differences: nothing is sent when nothing is different, and what is different is found. */
 @Tag("slow")
@@ -29,9 +30,9 @@ class DifferencesTest {
                 .sum();
     }
 
-    @Test
-    void while_all_believe_the_same_no_exchange_sends_a_member() {
-        Seeds.each(20, seed -> {
+    @Seeded(20)
+    void while_all_believe_the_same_no_exchange_sends_a_member(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = settled(40, seed);
             long all = counted(sim, Counter.PUSH_PULLS);
             long equal = counted(sim, Counter.PUSH_PULLS_EQUAL);
@@ -42,9 +43,9 @@ class DifferencesTest {
         });
     }
 
-    @Test
-    void what_somebody_missed_while_it_was_cut_off_it_gets_from_an_exchange() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void what_somebody_missed_while_it_was_cut_off_it_gets_from_an_exchange(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = settled(20, seed);
             Bytes news = Bytes.of((byte) 7);
             // Gossip is over long before the suspicions are.
@@ -61,9 +62,9 @@ class DifferencesTest {
         });
     }
 
-    @Test
-    void a_member_that_left_long_ago_makes_no_difference_to_one_that_came_later() {
-        Seeds.each(20, seed -> {
+    @Seeded(20)
+    void a_member_that_left_long_ago_makes_no_difference_to_one_that_came_later(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(12).seed(seed).start();
             for (int i = 1; i < 11; i++) {
                 sim.join(i, 0);
@@ -109,9 +110,9 @@ class DifferencesTest {
                 .sum();
     }
 
-    @Test
-    void membersThatFailedBeforeANewcomerCameMakeNoDifference() {
-        Seeds.each(5, seed -> {
+    @Seeded(5)
+    void membersThatFailedBeforeANewcomerCameMakeNoDifference(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = withThreeGenerations(seed);
             long before = unequalExchanges(sim);
 
@@ -121,9 +122,9 @@ class DifferencesTest {
         });
     }
 
-    @Test
-    void aNewcomerStillGetsWhatItHasMissed() {
-        Seeds.each(5, seed -> {
+    @Seeded(5)
+    void aNewcomerStillGetsWhatItHasMissed(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = withThreeGenerations(seed);
             Bytes news = Bytes.of((byte) 7);
             sim.cut(sim.nodes(0, 13), sim.nodes(13, 14)).updateMeta(3, news).run(Duration.ofSeconds(1));
@@ -134,9 +135,9 @@ class DifferencesTest {
     }
 
     /** Afterwards, the old members have the sum of the newcomer that never knew the first four. */
-    @Test
-    void aMissedForcedLeaveIsRepairedAlthoughItsSumIsANewcomers() {
-        Seeds.each(5, seed -> {
+    @Seeded(5)
+    void aMissedForcedLeaveIsRepairedAlthoughItsSumIsANewcomers(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = withThreeGenerations(seed);
             List<String> failed = List.of("n4", "n5", "n6", "n7");
             sim.cut(sim.nodes(0, 3), sim.nodes(3, 4)).cut(sim.nodes(12, 14), sim.nodes(3, 4));

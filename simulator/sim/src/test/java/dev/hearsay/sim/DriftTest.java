@@ -8,6 +8,8 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.Prng;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.time.MachineClock;
 import java.time.Duration;
 import java.util.List;
@@ -94,9 +96,9 @@ class DriftTest {
         assertEquals(1_101, sim.node(0).core().self().incarnation());
     }
 
-    @Test
-    void clocks_that_are_wrong_by_a_tenth_are_tolerated() {
-        Seeds.each(50, seed -> {
+    @Seeded(50)
+    void clocks_that_are_wrong_by_a_tenth_are_tolerated(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(10).seed(seed).warm().start();
             Heard heard = Heard.in(sim);
             for (SimNode node : sim.nodes()) {
@@ -107,9 +109,9 @@ class DriftTest {
         });
     }
 
-    @Test
-    void a_clock_that_is_wrong_by_half_costs_nobody_else_anything_and_is_well_again_after() {
-        Seeds.each(50, seed -> {
+    @Seeded(50)
+    void a_clock_that_is_wrong_by_half_costs_nobody_else_anything_and_is_well_again_after(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(10).seed(seed).warm().start();
             sim.drift(0, 500_000).drift(1, -500_000).run(Duration.ofMinutes(2));
             sim.crash(5).awaitAllSee(9, Duration.ofMinutes(1));

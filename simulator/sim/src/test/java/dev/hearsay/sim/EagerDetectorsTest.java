@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Named.named;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.Event;
+import dev.hearsay.seeds.OneSeed;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Settings that suspect healthy members all the time, so that every member soon has a bad reputation. */
-class EagerDetectorsTest {
+class EagerDetectorsTest implements OneSeed {
     static Stream<Named<Config>> settings() {
         return Stream.of(
                 named("a timeout of one interval", HeartbeatsTest.counting(h -> h.withTimeout(ofSeconds(1)))),
@@ -42,7 +43,7 @@ class EagerDetectorsTest {
     @MethodSource("settings")
     void crashIsNoticedAlthoughAccusationsAreIgnored(Config config) {
         Simulation sim = Simulation.of(12)
-                .seed(1)
+                .seed(seed())
                 .warm()
                 .config(config)
                 .network(Network.lan().withLatency(Latency.uniform(ofMillis(1), ofMillis(500))))

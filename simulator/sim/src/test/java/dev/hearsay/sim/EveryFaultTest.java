@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.seeds.OtherJvm;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -84,9 +86,9 @@ class EveryFaultTest {
         return Long.toHexString(sim.traceHash());
     }
 
-    @Test
-    void promises_hold_and_all_agree_once_it_is_over() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void promises_hold_and_all_agree_once_it_is_over(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = story(Simulation.of(12).seed(seed), false);
             for (int zone = 0; zone < 3; zone++) {
                 for (int other = 0; other <= zone; other++) {

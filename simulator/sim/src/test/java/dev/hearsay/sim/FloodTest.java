@@ -12,11 +12,12 @@ import dev.hearsay.core.Message;
 import dev.hearsay.core.Versions;
 import dev.hearsay.core.dissemination.Dissemination;
 import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** Well-formed packets, far too many of them: what grows has a bound, and the members go on. */
 @Tag("slow")
@@ -50,9 +51,10 @@ class FloodTest {
     }
 
     /** The last node is not a member yet. */
-    @Test
-    void a_hundred_thousand_invented_members_push_no_real_one_out_and_one_that_comes_later_finds_room() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void a_hundred_thousand_invented_members_push_no_real_one_out_and_one_that_comes_later_finds_room(
+            RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Random random = new Random(seed);
             Simulation sim = joined(9, seed);
             Heard heard = Heard.in(sim);
@@ -76,9 +78,10 @@ class FloodTest {
         });
     }
 
-    @Test
-    void floods_of_intents_pings_relays_acks_and_accusations_leave_the_members_and_the_bounds_as_they_were() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void floods_of_intents_pings_relays_acks_and_accusations_leave_the_members_and_the_bounds_as_they_were(
+            RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Random random = new Random(seed);
             Simulation sim = joined(9, seed);
             Heard heard = Heard.in(sim);
@@ -108,9 +111,9 @@ class FloodTest {
         });
     }
 
-    @Test
-    void more_indirect_pings_than_can_be_remembered_are_dropped_and_counted() {
-        Simulation sim = joined(4, 1);
+    @Seeded
+    void more_indirect_pings_than_can_be_remembered_are_dropped_and_counted(long seed) {
+        Simulation sim = joined(4, seed);
         for (int i = 0; i < 5_000; i++) {
             Message request = new Message.IndirectPing(
                     i, "n1", sim.node(1).address(), true, "n2", sim.node(2).address());

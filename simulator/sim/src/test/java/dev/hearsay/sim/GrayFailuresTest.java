@@ -8,11 +8,12 @@ import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /**
  * Members that are neither dead nor well (the faults of Rapid's evaluation, Suresh et al. 2018, section 7): the faulty go
@@ -75,27 +76,27 @@ class GrayFailuresTest {
         return healthy(sim).stream().allMatch(node -> node.sees("n0").damped());
     }
 
-    @Test
-    void a_member_that_loses_80_percent_of_its_packets_goes_and_stays_gone() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void a_member_that_loses_80_percent_of_its_packets_goes_and_stays_gone(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(seed).degrade(0, 0.8, 0.8);
             awaitDamped(sim, Duration.ofMinutes(15));
             staysGone(sim, Duration.ofMinutes(2));
         });
     }
 
-    @Test
-    void a_member_that_hears_but_cannot_speak_goes_and_stays_gone() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void a_member_that_hears_but_cannot_speak_goes_and_stays_gone(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(seed).degrade(0, 0, 1);
             awaitGone(sim, Duration.ofSeconds(30));
             staysGone(sim, Duration.ofSeconds(60));
         });
     }
 
-    @Test
-    void a_member_that_speaks_but_cannot_hear_goes_and_stays_gone_and_nobody_listens_to_it() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void a_member_that_speaks_but_cannot_hear_goes_and_stays_gone_and_nobody_listens_to_it(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(seed).degrade(0, 1, 0);
             awaitGone(sim, Duration.ofSeconds(30));
             Heard heard = Heard.in(sim);
@@ -109,14 +110,14 @@ class GrayFailuresTest {
         });
     }
 
-    @Test
-    void a_member_that_is_deaf_every_other_20_seconds_goes_and_stays_gone() {
-        Seeds.each(Seeds.MANY, seed -> flips(joined(seed), 1, 0));
+    @Seeded(value = 10, full = 200)
+    void a_member_that_is_deaf_every_other_20_seconds_goes_and_stays_gone(RandomSeeds seeds) {
+        seeds.inParallel(seed -> flips(joined(seed), 1, 0));
     }
 
-    @Test
-    void a_member_that_is_mute_every_other_20_seconds_goes_and_stays_gone() {
-        Seeds.each(Seeds.MANY, seed -> flips(joined(seed), 0, 1));
+    @Seeded(value = 10, full = 200)
+    void a_member_that_is_mute_every_other_20_seconds_goes_and_stays_gone(RandomSeeds seeds) {
+        seeds.inParallel(seed -> flips(joined(seed), 0, 1));
     }
 
     /** Damped after some cycles, it is not seen again while it goes on; afterwards it is. */
@@ -133,9 +134,9 @@ class GrayFailuresTest {
         sim.awaitAgreement(Duration.ofMinutes(15));
     }
 
-    @Test
-    void one_bad_link_between_two_healthy_members_costs_nobody_anything() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void one_bad_link_between_two_healthy_members_costs_nobody_anything(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(seed);
             Heard heard = Heard.in(sim);
             sim.cutLink(0, 1).run(Duration.ofMinutes(2));
@@ -144,9 +145,9 @@ class GrayFailuresTest {
     }
 
     /** Somebody in the name of one member accuses all others, again and again: they refute, and soon nobody listens. */
-    @Test
-    void a_bad_accuser_has_nobody_given_up_or_damped_and_loses_its_voice() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void a_bad_accuser_has_nobody_given_up_or_damped_and_loses_its_voice(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(Simulation.of(8).seed(seed).hostile());
             Heard heard = Heard.in(sim);
             for (int second = 0; second < 60; second++) {
@@ -167,11 +168,11 @@ class GrayFailuresTest {
     }
 
     /** Half of the members damp, the others do not, as memberlist does not: that makes nobody talk more. */
-    @Test
-    void in_a_mixed_pool_those_that_damp_cause_no_storm_among_those_that_do_not() {
+    @Seeded(20)
+    void in_a_mixed_pool_those_that_damp_cause_no_storm_among_those_that_do_not(RandomSeeds seeds) {
         AtomicLong mixed = new AtomicLong();
         AtomicLong undamped = new AtomicLong();
-        Seeds.each(20, seed -> {
+        seeds.inParallel(seed -> {
             mixed.addAndGet(packets(
                     Simulation.of(NODES).seed(seed).configs(node -> node.index() % 2 == 0 ? Config.lan() : UNDAMPED)));
             undamped.addAndGet(packets(Simulation.of(NODES).seed(seed).config(UNDAMPED)));

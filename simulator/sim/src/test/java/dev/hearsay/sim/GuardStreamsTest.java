@@ -7,13 +7,14 @@ import dev.hearsay.core.Config;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.detector.Guards;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** What guard streams notice, and what they must not take for more than it is. */
 @Tag("slow")
@@ -55,9 +56,9 @@ class GuardStreamsTest {
                 .count();
     }
 
-    @Test
-    void a_killed_process_is_suspected_at_once_by_several_members_independently() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void a_killed_process_is_suspected_at_once_by_several_members_independently(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(20, seed);
             Heard heard = Heard.in(sim);
             sim.run(Duration.ofMillis(seed * 37 % 1_000)).crash(7).run(AT_ONCE);
@@ -67,9 +68,9 @@ class GuardStreamsTest {
         });
     }
 
-    @Test
-    void all_hear_of_a_killed_process_right_after_the_last_moment_at_which_it_could_be_back() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void all_hear_of_a_killed_process_right_after_the_last_moment_at_which_it_could_be_back(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(20, seed);
             Heard heard = Heard.in(sim);
             sim.crash(7).run(Duration.ofMillis(295)).restart(7).join(7, 0).run(SETTLED);
@@ -79,9 +80,9 @@ class GuardStreamsTest {
         });
     }
 
-    @Test
-    void a_machine_that_loses_its_power_is_noticed_by_its_silence_only() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void a_machine_that_loses_its_power_is_noticed_by_its_silence_only(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(20, seed);
             long before = counted(sim, Counter.GUARDS_BROKEN);
             Heard heard = Heard.in(sim);
@@ -97,9 +98,9 @@ class GuardStreamsTest {
         });
     }
 
-    @Test
-    void streams_that_a_firewall_breaks_accuse_nobody_and_come_back() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void streams_that_a_firewall_breaks_accuse_nobody_and_come_back(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(20, seed);
             Heard heard = Heard.in(sim);
             int had = streams(sim.node(7));
@@ -111,9 +112,9 @@ class GuardStreamsTest {
         });
     }
 
-    @Test
-    void a_process_that_stands_still_breaks_nothing() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void a_process_that_stands_still_breaks_nothing(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(20, seed);
             sim.pause(7).run(Duration.ofSeconds(3)).resume(7).run(SETTLED);
             assertEquals(0, counted(sim, Counter.GUARDS_BROKEN));
@@ -122,11 +123,11 @@ class GuardStreamsTest {
     }
 
     /** News misses somebody among 20, who is sent 8 copies on average, in 20 e^-8 of all cases: who missed it may look. */
-    @Test
-    void who_leaves_is_not_looked_for_although_its_streams_break() {
+    @Seeded(value = 10, full = 200)
+    void who_leaves_is_not_looked_for_although_its_streams_break(RandomSeeds seeds) {
         AtomicLong broken = new AtomicLong();
         AtomicLong missed = new AtomicLong();
-        Seeds.each(Seeds.MANY, seed -> {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(20, seed);
             Heard heard = Heard.in(sim);
             sim.leave(7).run(Duration.ofSeconds(30));
@@ -135,14 +136,16 @@ class GuardStreamsTest {
             missed.addAndGet(heard.about(Event.MemberSuspected.class).size());
             assertEquals(List.of("n7"), heard.about(Event.MemberLeft.class));
         });
-        assertTrue(missed.get() <= 3, () -> "looked for in " + missed + " of " + Seeds.MANY + " runs");
+        assertTrue(
+                missed.get() <= Math.max(3, 3 * seeds.size() / 200),
+                () -> "looked for in " + missed + " of " + seeds.size() + " runs");
         // Some have closed theirs before, as they heard that it had left.
         assertTrue(broken.get() > 0, () -> broken + " streams broke");
     }
 
-    @Test
-    void a_process_that_is_restarted_at_once_is_not_given_up_and_gets_streams_again() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void a_process_that_is_restarted_at_once_is_not_given_up_and_gets_streams_again(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(20, seed);
             Heard heard = Heard.in(sim);
             sim.crash(7).restart(7).join(7, 0).run(Duration.ofSeconds(60));
@@ -152,9 +155,9 @@ class GuardStreamsTest {
         });
     }
 
-    @Test
-    void a_cluster_up_to_one_more_than_the_guards_is_a_full_mesh_with_one_stream_for_each_pair() {
-        Seeds.each(20, seed -> {
+    @Seeded(20)
+    void a_cluster_up_to_one_more_than_the_guards_is_a_full_mesh_with_one_stream_for_each_pair(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             for (int nodes = 2; nodes <= 4; nodes++) {
                 Simulation sim = joined(nodes, seed);
                 for (SimNode node : sim.nodes()) {
@@ -166,9 +169,9 @@ class GuardStreamsTest {
         });
     }
 
-    @Test
-    void two_hundred_nodes_have_three_streams_each_and_share_those_of_others_evenly() {
-        Seeds.each(5, seed -> {
+    @Seeded(5)
+    void two_hundred_nodes_have_three_streams_each_and_share_those_of_others_evenly(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(200, seed);
             int all = sim.nodes().stream().mapToInt(GuardStreamsTest::streams).sum();
             int most = sim.nodes().stream()
@@ -184,17 +187,17 @@ class GuardStreamsTest {
         });
     }
 
-    @Test
-    void without_guards_there_are_no_streams_and_a_node_accepts_those_of_others() {
+    @Seeded
+    void without_guards_there_are_no_streams_and_a_node_accepts_those_of_others(long seed) {
         Config none = Config.lan().toBuilder().guards(0).build();
-        Simulation sim = joined(5, 1, settings -> settings.config(none));
+        Simulation sim = joined(5, seed, settings -> settings.config(none));
         assertTrue(sim.nodes().stream().allMatch(node -> streams(node) == 0));
     }
 
-    @Test
-    void members_of_serf_get_no_guard_streams_and_are_noticed_as_ever() {
+    @Seeded(20)
+    void members_of_serf_get_no_guard_streams_and_are_noticed_as_ever(RandomSeeds seeds) {
         Predicate<String> ours = name -> Integer.parseInt(name.substring(1)) % 2 == 0;
-        Seeds.each(20, seed -> {
+        seeds.inParallel(seed -> {
             Simulation sim =
                     joined(12, seed, settings -> settings.peers((member, ability) -> ours.test(member.name())));
             // Every second one is a member of Serf in the eyes of the others: they open none to it.

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Message;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,32 +15,33 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How soon members list each other again after a split, and what that costs while they cannot. */
 @Tag("slow")
 class HealingTest {
+    @Seeded(20)
     @ParameterizedTest(name = "{1} of {0} cut off for {2} s")
     @CsvSource({"2, 1, 12", "5, 2, 12", "5, 1, 12", "5, 2, 30", "5, 1, 30", "20, 10, 30"})
-    void aShortSplitHealsWithinASecond(int members, int side, int seconds) {
-        List<Duration> times = healingTimes(members, side, seconds);
+    void aShortSplitHealsWithinASecond(int members, int side, int seconds, RandomSeeds seeds) {
+        List<Duration> times = healingTimes(seeds, members, side, seconds);
         assertTrue(times.get(times.size() / 2).compareTo(ofSeconds(1)) <= 0, times::toString);
         assertTrue(Collections.max(times).compareTo(ofSeconds(3)) <= 0, times::toString);
     }
 
+    @Seeded(20)
     @ParameterizedTest(name = "{1} of {0} cut off for {2} s")
     @CsvSource({"2, 1, 600", "5, 2, 600", "5, 1, 120", "20, 10, 120"})
-    void aLongSplitHealsWithinFiveSeconds(int members, int side, int seconds) {
-        List<Duration> times = healingTimes(members, side, seconds);
+    void aLongSplitHealsWithinFiveSeconds(int members, int side, int seconds, RandomSeeds seeds) {
+        List<Duration> times = healingTimes(seeds, members, side, seconds);
         assertTrue(Collections.max(times).compareTo(ofSeconds(5)) <= 0, times::toString);
     }
 
-    /** Returns for 20 seeds when the last member was listed again, in ascending order. A late verdict counts, too. */
-    private static List<Duration> healingTimes(int members, int side, int seconds) {
+    /** Returns for each seed when the last member was listed again, in ascending order. A late verdict counts, too. */
+    private static List<Duration> healingTimes(RandomSeeds seeds, int members, int side, int seconds) {
         List<Duration> times = new ArrayList<>();
-        for (int seed = 1; seed <= 20; seed++) {
+        for (long seed : seeds) {
             Simulation sim = Simulation.of(members).seed(seed).warm().start();
             sim.run(ofSeconds(5))
                     .partition(sim.nodes(0, side), sim.nodes(side, members))
@@ -56,13 +59,14 @@ class HealingTest {
         }
         Collections.sort(times);
         System.out.printf(
-                "%d of %d for %d s: median %s, worst %s%n", side, members, seconds, times.get(10), times.get(19));
+                "%d of %d for %d s: median %s, worst %s%n",
+                side, members, seconds, times.get(times.size() / 2), times.getLast());
         return times;
     }
 
-    @Test
-    void aThousandMembersTogetherSendTheDeadAFewPacketsASecond() {
-        Simulation sim = Simulation.of(1000).seed(1).warm().start();
+    @Seeded
+    void aThousandMembersTogetherSendTheDeadAFewPacketsASecond(long seed) {
+        Simulation sim = Simulation.of(1000).seed(seed).warm().start();
         Set<Address> dead = new HashSet<>();
         for (int node = 0; node < 20; node++) {
             dead.add(sim.node(node).address());

@@ -11,6 +11,8 @@ import dev.hearsay.core.HeartbeatConfig;
 import dev.hearsay.core.HeartbeatConfig.Detector;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.membership.Peers;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -45,9 +47,9 @@ class HeartbeatsTest {
                 .sum();
     }
 
-    @Test
-    void nobody_is_probed_and_nobody_suspected_while_all_is_well() {
-        Seeds.each(50, seed -> {
+    @Seeded(50)
+    void nobody_is_probed_and_nobody_suspected_while_all_is_well(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(20).seed(seed).config(counting()).start();
             Heard heard = Heard.in(sim);
             sim.joinAll().awaitAgreement(Duration.ofMinutes(2));
@@ -60,9 +62,9 @@ class HeartbeatsTest {
     }
 
     /** Found by random scenarios: while a silence was measured as if it were a rhythm, it never became too long. */
-    @Test
-    void the_only_other_member_is_suspected_even_if_little_is_known_of_it() {
-        Seeds.each(50, seed -> {
+    @Seeded(50)
+    void the_only_other_member_is_suspected_even_if_little_is_known_of_it(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim =
                     Simulation.of(2).seed(seed).warm().config(counting()).start();
             sim.run(Duration.ofSeconds(1 + seed % 10)).powerOff(0);
@@ -75,13 +77,13 @@ class HeartbeatsTest {
      * cluster in intervals) and the limit has passed since, which is seen at the end of an interval. Chance decides here: the
      * limit is threshold × ln 10 / rate intervals, and the mean from heartbeat to heartbeat.
      */
-    @Test
-    void a_crash_is_suspected_within_the_time_that_the_formula_says() {
+    @Seeded(50)
+    void a_crash_is_suspected_within_the_time_that_the_formula_says(RandomSeeds seeds) {
         double chosen = 3 / 29.0;
         double rate = -30 * Math.log(1 - chosen) + Math.log(1 - chosen);
         double limit = 8 * LN_10 / rate + 1.16;
         AtomicLong sum = new AtomicLong();
-        Seeds.each(50, seed -> {
+        seeds.inParallel(seed -> {
             Simulation sim =
                     Simulation.of(30).seed(seed).warm().config(counting()).start();
             sim.run(SETTLED).powerOff(7);
@@ -95,13 +97,14 @@ class HeartbeatsTest {
             assertEquals(List.of("n7"), heard.about(Event.MemberFailed.class));
             assertEquals(List.of("n7"), heard.about(Event.MemberSuspected.class));
         });
-        assertTrue(sum.get() / 50.0 < (limit + 1.5) * 1000, "mean: " + sum.get() / 50 + " ms, limit " + limit + " s");
+        double mean = (double) sum.get() / seeds.size();
+        assertTrue(mean < (limit + 1.5) * 1000, "mean: " + mean + " ms, limit " + limit + " s");
     }
 
-    @Test
-    void with_a_fixed_timeout_a_crash_is_suspected_after_that() {
+    @Seeded(50)
+    void with_a_fixed_timeout_a_crash_is_suspected_after_that(RandomSeeds seeds) {
         Config fixed = counting(h -> h.withTimeout(Duration.ofSeconds(12)));
-        Seeds.each(50, seed -> {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(10).seed(seed).warm().config(fixed).start();
             sim.run(SETTLED).powerOff(7);
             Heard heard = Heard.in(sim);
@@ -113,21 +116,21 @@ class HeartbeatsTest {
     }
 
     /** With no acceptable pause, so that phi alone decides: of 10^phi heartbeats about half a one is wrongly missed. */
-    @Test
-    void false_suspicions_under_loss_become_rarer_with_phi_as_it_says() {
+    @Seeded
+    void false_suspicions_under_loss_become_rarer_with_phi_as_it_says(RandomSeeds seeds) {
         for (double loss : new double[] {0.1, 0.2}) {
             for (int phi : new int[] {1, 2, 3, 4}) {
-                double share = falseSuspicions(loss, phi) * Math.pow(10, phi);
+                double share = falseSuspicions(seeds.withCount(2 + 2 * phi), loss, phi) * Math.pow(10, phi);
                 assertTrue(share > 0.1 && share < 1.2, "phi " + phi + ", loss " + loss + ": " + share);
             }
         }
     }
 
     /** The median run: one unlucky member is suspected by all others at once, which would decide a mean of few runs. */
-    private static double falseSuspicions(double loss, int phi) {
+    private static double falseSuspicions(RandomSeeds seeds, double loss, int phi) {
         Config alone = counting(h -> h.withThreshold(phi).withAcceptablePause(Duration.ZERO));
         List<Double> shares = new CopyOnWriteArrayList<>();
-        Seeds.each(2 + 2 * phi, seed -> {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(24)
                     .seed(seed)
                     .warm()
@@ -145,9 +148,9 @@ class HeartbeatsTest {
         return shares.get(shares.size() / 2);
     }
 
-    @Test
-    void at_the_default_threshold_nobody_is_suspected_though_a_fifth_of_all_packets_is_lost() {
-        Seeds.each(20, seed -> {
+    @Seeded(20)
+    void at_the_default_threshold_nobody_is_suspected_though_a_fifth_of_all_packets_is_lost(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(40)
                     .seed(seed)
                     .warm()
@@ -160,9 +163,9 @@ class HeartbeatsTest {
         });
     }
 
-    @Test
-    void a_pause_within_what_is_acceptable_is_no_suspicion_and_a_node_that_was_away_accuses_nobody() {
-        Seeds.each(50, seed -> {
+    @Seeded(50)
+    void a_pause_within_what_is_acceptable_is_no_suspicion_and_a_node_that_was_away_accuses_nobody(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim =
                     Simulation.of(20).seed(seed).warm().config(counting()).start();
             Heard heard = Heard.in(sim);
@@ -178,9 +181,9 @@ class HeartbeatsTest {
         });
     }
 
-    @Test
-    void a_member_that_comes_back_is_judged_anew() {
-        Seeds.each(50, seed -> {
+    @Seeded(50)
+    void a_member_that_comes_back_is_judged_anew(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(12).seed(seed).config(counting()).start();
             sim.joinAll().awaitAgreement(Duration.ofMinutes(2));
             sim.crash(4).awaitAllSee(11, Duration.ofMinutes(1));
@@ -197,14 +200,14 @@ class HeartbeatsTest {
     }
 
     /** Every third member is one of Serf, or set to probe; another third counts heartbeats with another interval. */
-    @Test
-    void in_a_mixed_cluster_who_sends_no_heartbeats_is_probed_and_is_told_none() {
+    @Seeded(50)
+    void in_a_mixed_cluster_who_sends_no_heartbeats_is_probed_and_is_told_none(RandomSeeds seeds) {
         Peers some = (member, ability) -> ability != Peers.Ability.HEARTBEATS
                 || Integer.parseInt(member.name().substring(1)) % 3 != 0;
         Config probing = Config.lan().toBuilder().guards(0).build();
         Config slow = counting(h -> h.withInterval(Duration.ofSeconds(3)));
         List<Config> thirds = List.of(probing, counting(), slow);
-        Seeds.each(50, seed -> {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(18)
                     .seed(seed)
                     .configs(node -> thirds.get(node.index() % 3))

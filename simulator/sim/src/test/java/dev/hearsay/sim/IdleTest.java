@@ -15,6 +15,7 @@ import dev.hearsay.core.Message;
 import dev.hearsay.core.membership.Peers;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.Write;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.wire.MemberlistSizes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,20 +25,20 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** What members send and wait for while nothing happens. */
-class IdleTest {
+class IdleTest implements OneSeed {
     private static final int MEMBERS = 20;
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final int HEADERS = 28;
 
-    private static SimulationBuilder pool(StateConfig config) {
+    private SimulationBuilder pool(StateConfig config) {
         return Simulation.of(MEMBERS)
-                .seed(1)
+                .seed(seed())
                 .warm()
                 .sizes(new MemberlistSizes())
                 .delegates(node -> with(config));
     }
 
-    private static Simulation atRestWithState(StateConfig config) {
+    private Simulation atRestWithState(StateConfig config) {
         Simulation sim = pool(config).start();
         write(sim, 0, new Write.MapPut("map", bytes("key"), bytes("old"), 0));
         return sim.run(MINUTE.multipliedBy(2));

@@ -16,11 +16,12 @@ import dev.hearsay.core.Versions;
 import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /**
  * Well-formed lies about members, from somebody who can make packets that the cluster believes: anybody without
@@ -68,9 +69,9 @@ class LiesTest {
         }
     }
 
-    @Test
-    void lies_at_the_limits_of_the_incarnation_lose_no_member_once_they_stop() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void lies_at_the_limits_of_the_incarnation_lose_no_member_once_they_stop(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Random random = new Random(seed);
             Simulation sim = joined(6, seed);
             for (int i = 0; i < 200; i++) {
@@ -99,9 +100,10 @@ class LiesTest {
         });
     }
 
-    @Test
-    void a_member_accused_at_the_highest_incarnation_by_everybody_refutes_and_can_still_be_noticed_dead() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void a_member_accused_at_the_highest_incarnation_by_everybody_refutes_and_can_still_be_noticed_dead(
+            RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(5, seed);
             // Two steps: the second would be behind the first incarnation, seen around the circle.
             for (long incarnation : new long[] {0x7FFF_FFFFL, 0xFFFF_FFFEL, 0xFFFF_FFFFL}) {
@@ -117,9 +119,10 @@ class LiesTest {
         });
     }
 
-    @Test
-    void a_name_claimed_from_elsewhere_a_thousand_times_a_second_stays_with_its_holder_and_is_told_once_a_minute() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void a_name_claimed_from_elsewhere_a_thousand_times_a_second_stays_with_its_holder_and_is_told_once_a_minute(
+            RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Random random = new Random(seed);
             Simulation sim = joined(6, seed);
             Heard heard = Heard.in(sim);
@@ -141,9 +144,10 @@ class LiesTest {
         });
     }
 
-    @Test
-    void a_name_claimed_at_its_own_address_with_other_metadata_is_taken_back_and_refuted_once_a_claim_at_most() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void a_name_claimed_at_its_own_address_with_other_metadata_is_taken_back_and_refuted_once_a_claim_at_most(
+            RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Random random = new Random(seed);
             Simulation sim = joined(6, seed);
             SimNode victim = sim.node(2);
@@ -165,9 +169,9 @@ class LiesTest {
         });
     }
 
-    @Test
-    void a_node_that_leaves_while_others_claim_its_name_is_gone_in_everybodys_eyes() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void a_node_that_leaves_while_others_claim_its_name_is_gone_in_everybodys_eyes(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Random random = new Random(seed);
             Simulation sim = joined(6, seed);
             sim.leave(2);
@@ -189,9 +193,9 @@ class LiesTest {
         });
     }
 
-    @Test
-    void a_node_that_joins_while_others_claim_its_name_gets_in_once_they_stop() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void a_node_that_joins_while_others_claim_its_name_gets_in_once_they_stop(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Random random = new Random(seed);
             Simulation sim = Simulation.of(6)
                     .seed(seed)
@@ -214,9 +218,9 @@ class LiesTest {
         });
     }
 
-    @Test
-    void intents_from_the_end_of_time_are_not_believed_and_later_ones_still_count() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void intents_from_the_end_of_time_are_not_believed_and_later_ones_still_count(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(6, seed);
             Heard heard = Heard.in(sim);
             for (long time : new long[] {Long.MAX_VALUE, Long.MAX_VALUE - 1, Long.MAX_VALUE - 2, 1L << 62, 1L << 40}) {

@@ -8,8 +8,9 @@ import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.Write;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
-import org.junit.jupiter.api.Test;
 
 /** Paths on which long packets vanish without a word: a router with a smaller MTU whose ICMP is filtered. */
 class LongPacketsTest {
@@ -35,9 +36,9 @@ class LongPacketsTest {
         return new Write.MapPut("m", SharedStateTest.bytes("k" + bytes), Bytes.of(new byte[bytes]), 0);
     }
 
-    @Test
-    void values_of_every_length_arrive_within_seconds_both_ways() {
-        Seeds.each(20, seed -> {
+    @Seeded(20)
+    void values_of_every_length_arrive_within_seconds_both_ways(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = behind(seed % 2 == 0 ? TUNNEL : LEAST, 2 + (int) seed % 5, seed);
             for (int bytes = 400; bytes < 1500; bytes += 50) {
                 SharedStateTest.write(sim, bytes / 50 % 2, value(bytes));
@@ -46,9 +47,9 @@ class LongPacketsTest {
         });
     }
 
-    @Test
-    void many_values_at_once_arrive_as_well() {
-        Simulation sim = behind(TUNNEL, 3, 5);
+    @Seeded
+    void many_values_at_once_arrive_as_well(long seed) {
+        Simulation sim = behind(TUNNEL, 3, seed);
         for (int bytes = 1200; bytes < 1400; bytes++) {
             SharedStateTest.write(sim, 0, value(bytes));
         }
@@ -56,10 +57,10 @@ class LongPacketsTest {
     }
 
     /** Much news at once: it fills packets, but not to the brim, so that pings with news arrive as well. */
-    @Test
-    void news_reaches_who_lives_behind_a_tunnel_in_packets() {
+    @Seeded
+    void news_reaches_who_lives_behind_a_tunnel_in_packets(long seed) {
         int nodes = 60;
-        Simulation sim = behind(TUNNEL, nodes, 3);
+        Simulation sim = behind(TUNNEL, nodes, seed);
         long before = sim.node(0).core().counters().get(Counter.STREAM_PINGS_RECEIVED);
         for (int i = 1; i < nodes; i++) {
             sim.updateMeta(i, Bytes.of(new byte[300 + i]));

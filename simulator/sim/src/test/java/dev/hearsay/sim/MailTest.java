@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.dissemination.Dissemination;
+import dev.hearsay.seeds.OneSeed;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A member's own news goes straight to all of a small pool, and gossip repairs what that misses. */
-class MailTest {
+class MailTest implements OneSeed {
     private static final Duration HOP = Duration.ofMillis(1);
 
     private final Set<SimNode> heard = new HashSet<>();
@@ -33,7 +34,7 @@ class MailTest {
 
     private Simulation pool(int members) {
         Simulation sim = Simulation.of(members)
-                .seed(1)
+                .seed(seed())
                 .network(Network.fixed(HOP))
                 .warm()
                 .unchecked()

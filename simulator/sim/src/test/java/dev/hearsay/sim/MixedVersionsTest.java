@@ -9,13 +9,14 @@ import dev.hearsay.core.Message;
 import dev.hearsay.core.StreamFailure;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Generations.Generation;
 import dev.hearsay.wire.DropReason;
 import dev.hearsay.wire.Tags;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** Three generations of programs in one cluster, and a fourth that cannot be there, over the bytes of each. */
 @Tag("slow")
@@ -27,9 +28,9 @@ class MixedVersionsTest {
 
     private final Generation[] thirds = {Generation.PAST, Generation.PRESENT, Generation.FUTURE};
 
-    @Test
-    void all_generations_see_each_other_and_agree_on_a_crash_and_what_is_unknown_is_counted() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void all_generations_see_each_other_and_agree_on_a_crash_and_what_is_unknown_is_counted(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Generations generations = new Generations(index -> thirds[index % 3]);
             Simulation sim = generations.start(NODES, seed);
             Heard heard = Heard.in(sim);
@@ -51,9 +52,9 @@ class MixedVersionsTest {
         });
     }
 
-    @Test
-    void every_node_is_upgraded_one_at_a_time_without_a_false_verdict() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void every_node_is_upgraded_one_at_a_time_without_a_false_verdict(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Generations generations = new Generations(index -> thirds[index % 3]);
             Simulation sim = generations.start(NODES, seed);
             Heard heard = Heard.in(sim);
@@ -82,9 +83,9 @@ class MixedVersionsTest {
         });
     }
 
-    @Test
-    void a_version_that_nobody_understands_is_refused_and_counted_and_disturbs_nobody() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void a_version_that_nobody_understands_is_refused_and_counted_and_disturbs_nobody(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Generations generations = new Generations(index -> index == NODES ? Generation.FOREIGN : thirds[index % 3]);
             Simulation sim = generations.start(NODES + 1, seed);
             Heard heard = Heard.in(sim);

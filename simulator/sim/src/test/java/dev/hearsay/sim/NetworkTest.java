@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Prng;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -113,9 +114,9 @@ class NetworkTest {
         assertEquals(10_000, sim.node(1).packetsReceived());
     }
 
-    @Test
-    void a_cut_works_one_way_until_it_is_healed() {
-        Simulation sim = Simulation.of(2).seed(1).start();
+    @Seeded
+    void a_cut_works_one_way_until_it_is_healed(long seed) {
+        Simulation sim = Simulation.of(2).seed(seed).start();
         Faults faults = new Faults(new Engine(Simulation.of(2)));
         Links links = new Links(1, Network.lan(), Zones.NONE);
         links.add(new Cut(faults, "a cut", sim.nodes(0, 1), sim.nodes(1, 2), false, Cut.Stops.ALL, -1));
@@ -127,9 +128,9 @@ class NetworkTest {
         assertFalse(links.touches(0));
     }
 
-    @Test
-    void a_degraded_machine_loses_its_shares_of_what_comes_in_and_goes_out_and_nobody_else_does() {
-        Simulation sim = Simulation.of(4).seed(3).unchecked().start();
+    @Seeded
+    void a_degraded_machine_loses_its_shares_of_what_comes_in_and_goes_out_and_nobody_else_does(long seed) {
+        Simulation sim = Simulation.of(4).seed(seed).unchecked().start();
         sim.joinAll().run(Duration.ofSeconds(5));
         long others = sim.node(1).packetsReceived();
         sim.degrade(2, 1, 0);

@@ -7,6 +7,8 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.Delegate;
 import dev.hearsay.core.Event;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,7 +17,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** How soon news is everywhere, what that costs, and that no kind of news keeps another out. */
 @Tag("slow")
@@ -63,10 +64,10 @@ class NewsTest {
     }
 
     /** A member changes its metadata. Gossip alone now and then misses somebody; that counts as the whole time. */
-    private static Cost tagChange(int nodes, int seeds, Config config, double loss) {
+    private static Cost tagChange(int nodes, RandomSeeds seeds, Config config, double loss) {
         List<Long> millis = Collections.synchronizedList(new ArrayList<>());
         AtomicLong bytes = new AtomicLong();
-        Seeds.each(seeds, seed -> {
+        seeds.inParallel(seed -> {
             Simulation sim = warm(Simulation.of(nodes).seed(seed).config(config));
             sim.loss(loss);
             Latest heard = new Latest(sim);
@@ -100,33 +101,33 @@ class NewsTest {
         }
     }
 
-    @Test
-    void forwarded_at_once_news_is_everywhere_in_a_tenth_of_the_time_with_the_same_bytes() {
-        Cost slow = tagChange(60, 40, TICK_ONLY, 0);
-        Cost fast = tagChange(60, 40, IMMEDIATE, 0);
+    @Seeded(40)
+    void forwarded_at_once_news_is_everywhere_in_a_tenth_of_the_time_with_the_same_bytes(RandomSeeds seeds) {
+        Cost slow = tagChange(60, seeds, TICK_ONLY, 0);
+        Cost fast = tagChange(60, seeds, IMMEDIATE, 0);
         String costs = "tick only: " + slow + "; immediate: " + fast;
         assertTrue(10 * fast.median() <= slow.median(), costs);
         assertEquals(1, (double) fast.bytes / slow.bytes, 0.03, costs);
     }
 
-    @Test
-    void where_one_packet_in_twenty_is_lost_it_is_still_a_tenth() {
-        Cost slow = tagChange(60, 40, TICK_ONLY, 0.05);
-        Cost fast = tagChange(60, 40, IMMEDIATE, 0.05);
+    @Seeded(40)
+    void where_one_packet_in_twenty_is_lost_it_is_still_a_tenth(RandomSeeds seeds) {
+        Cost slow = tagChange(60, seeds, TICK_ONLY, 0.05);
+        Cost fast = tagChange(60, seeds, IMMEDIATE, 0.05);
         String costs = "tick only: " + slow + "; immediate: " + fast;
         assertTrue(10 * fast.median() <= slow.median(), costs);
     }
 
-    @Test
-    void of_twenty_members_the_last_hears_within_ten_milliseconds() {
-        Cost fast = tagChange(20, 41, IMMEDIATE, 0);
+    @Seeded(41)
+    void of_twenty_members_the_last_hears_within_ten_milliseconds(RandomSeeds seeds) {
+        Cost fast = tagChange(20, seeds, IMMEDIATE, 0);
         assertTrue(fast.median() <= 10, fast::toString);
     }
 
     /** Three packets of each tick, four more rounds of three in each interval, pings and acks; and one burst. */
-    @Test
-    void a_storm_of_news_makes_at_most_five_rounds_in_a_gossip_interval() {
-        Seeds.each(10, seed -> {
+    @Seeded(10)
+    void a_storm_of_news_makes_at_most_five_rounds_in_a_gossip_interval(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             int nodes = 30;
             Simulation sim = warm(Simulation.of(nodes).seed(seed));
             long[] before = sim.nodes().stream().mapToLong(SimNode::packetsSent).toArray();
@@ -138,8 +139,8 @@ class NewsTest {
                 int rounds = 5 * (intervals + 1) + 8;
                 int pings = 2 * 2 * 11;
                 long sent = node.packetsSent() - before[node.index()];
-                assertTrue(sent <= 3 * rounds + pings, () -> node + " sent " + sent + " packets, seed " + seed);
-                assertTrue(sent >= 12L * intervals, () -> node + " is never busy: " + sent + ", seed " + seed);
+                assertTrue(sent <= 3 * rounds + pings, () -> node + " sent " + sent + " packets");
+                assertTrue(sent >= 12L * intervals, () -> node + " is never busy: " + sent);
             }
         });
     }
@@ -148,9 +149,9 @@ class NewsTest {
      * memberlist issue 299: while members come, go and change, user messages starved. The churn here would fill every
      * packet of every member; the application repeats what is new to it, as an Alertmanager does.
      */
-    @Test
-    void memberlist_issue_299_user_messages_are_not_starved_by_churn_among_a_thousand() {
-        Simulation sim = warm(Simulation.of(1_000).seed(299).config(IMMEDIATE).delegates(node -> BARE_MEMBERLIST));
+    @Seeded
+    void memberlist_issue_299_user_messages_are_not_starved_by_churn_among_a_thousand(long seed) {
+        Simulation sim = warm(Simulation.of(1_000).seed(seed).config(IMMEDIATE).delegates(node -> BARE_MEMBERLIST));
         Application application = new Application(sim);
         churn(sim, application, Duration.ofSeconds(1));
         broadcast(sim, 17, "silence", SILENCE);
@@ -167,9 +168,9 @@ class NewsTest {
      * The reverse: applications talk without end, and one member changes its metadata. Each of the 60 is sent 8 copies on
      * average, so that somebody gets none in 60 e^-8 of all cases, 2 %.
      */
-    @Test
-    void user_messages_without_end_do_not_starve_news() {
-        Seeds.each(10, seed -> {
+    @Seeded(10)
+    void user_messages_without_end_do_not_starve_news(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             int nodes = 60;
             Simulation sim = warm(Simulation.of(nodes).seed(seed).delegates(node -> BARE_MEMBERLIST));
             byte[] content = new byte[300];
@@ -181,8 +182,8 @@ class NewsTest {
             Latest heard = new Latest(sim);
             sim.listen(heard);
             sim.updateMeta(3, Bytes.of((byte) 7)).run(SOON);
-            assertTrue(heard.count >= nodes - 1, () -> heard.count + " heard it, seed " + seed);
-            assertTrue(heard.millis <= 500, () -> heard.millis + " ms, seed " + seed);
+            assertTrue(heard.count >= nodes - 1, () -> heard.count + " heard it");
+            assertTrue(heard.millis <= 500, () -> heard.millis + " ms");
             assertTrue(
                     sim.node(5).core().vitals().queuedUpdates() > 50, "there are too few messages to starve anybody");
         });

@@ -7,6 +7,9 @@ import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -19,16 +22,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which time the members use while their clocks differ, and that it holds still. */
-class PoolTimeTest {
+class PoolTimeTest implements OneSeed {
     private static final long HOUR = 3_600_000;
 
     private Simulation sim;
     private long epoch;
 
+    @Seeded(5)
     @ParameterizedTest
     @CsvSource({"3, 1, 8, 0", "3, 1, -8, 0", "3, 2, 8, 8", "20, 1, 8, 0", "20, 9, -8, 0", "20, 11, 8, 8"})
-    void all_follow_the_majority(int nodes, int wrong, int error, long expected) {
-        for (int seed = 0; seed < 5; seed++) {
+    void all_follow_the_majority(int nodes, int wrong, int error, long expected, RandomSeeds seeds) {
+        for (long seed : seeds) {
             start(nodes, seed, node -> node < wrong ? error * HOUR : 0);
 
             assertEquals(Collections.nCopies(nodes, expected), steadyHours());
@@ -41,7 +45,7 @@ class PoolTimeTest {
     @ParameterizedTest
     @ValueSource(ints = {300, 500})
     void a_thousand_members_settle(int wrong) {
-        start(1000, 1, node -> node < wrong ? HOUR : 0);
+        start(1000, seed(), node -> node < wrong ? HOUR : 0);
 
         List<Long> hours = steadyHours();
 
@@ -53,7 +57,7 @@ class PoolTimeTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 4, 20})
     void even_halves_keep_their_clocks_and_warn_and_read_each_others_facts(int nodes) {
-        start(nodes, 1, node -> node % 2 * 8L * HOUR);
+        start(nodes, seed(), node -> node % 2 * 8L * HOUR);
 
         List<Long> hours = steadyHours();
 
@@ -70,7 +74,7 @@ class PoolTimeTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 20})
     void setting_one_clock_does_not_move_the_time_for_a_moment(int nodes) {
-        start(nodes, 1, node -> 0);
+        start(nodes, seed(), node -> 0);
 
         for (long error : new long[] {8 * HOUR, -5 * HOUR, 0}) {
             long wall = poolMillis(1) + error;
@@ -83,7 +87,7 @@ class PoolTimeTest {
 
     @Test
     void a_clock_at_the_edge_of_the_skew_changes_the_time_at_most_once() {
-        start(3, 1, node -> node == 0 ? 59_990 : 0);
+        start(3, seed(), node -> node == 0 ? 59_990 : 0);
         sim.network(Network.wan());
         int jumps = 0;
 
@@ -98,7 +102,7 @@ class PoolTimeTest {
 
     @Test
     void each_side_of_a_split_follows_its_own_majority_until_they_meet_again() {
-        start(7, 1, node -> node < 2 ? HOUR : 0);
+        start(7, seed(), node -> node < 2 ? HOUR : 0);
 
         sim.partition(sim.nodes(0, 3), sim.nodes(3, 7));
         sim.run(Duration.ofMinutes(2));
@@ -111,7 +115,7 @@ class PoolTimeTest {
 
     @Test
     void members_that_are_gone_do_not_vote_and_a_tie_changes_nothing() {
-        start(3, 1, node -> node == 0 ? 0 : HOUR);
+        start(3, seed(), node -> node == 0 ? 0 : HOUR);
 
         sim.crash(2);
         sim.run(Duration.ofMinutes(2));

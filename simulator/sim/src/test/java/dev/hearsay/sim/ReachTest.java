@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Reach;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -46,14 +48,14 @@ class ReachTest {
         assertEquals(2, heard.all(Event.ReachChanged.class).size(), "nobody else has reason to say anything");
     }
 
-    @Test
-    void who_announces_an_address_that_nobody_has_notices_it_until_it_is_mended() {
-        Seeds.each(20, seed -> noticedAndOver(2 + (int) (seed % 10), seed, Reach.UNREACHED, false));
+    @Seeded(20)
+    void who_announces_an_address_that_nobody_has_notices_it_until_it_is_mended(RandomSeeds seeds) {
+        seeds.inParallel(seed -> noticedAndOver(2 + (int) (seed % 10), seed, Reach.UNREACHED, false));
     }
 
-    @Test
-    void whose_firewall_drops_udp_notices_that_only_streams_arrive() {
-        Seeds.each(20, seed -> noticedAndOver(2 + (int) (seed % 10), seed, Reach.NO_PACKETS, true));
+    @Seeded(20)
+    void whose_firewall_drops_udp_notices_that_only_streams_arrive(RandomSeeds seeds) {
+        seeds.inParallel(seed -> noticedAndOver(2 + (int) (seed % 10), seed, Reach.NO_PACKETS, true));
     }
 
     private static void silent(Simulation sim, Runnable troubles) {
@@ -70,9 +72,9 @@ class ReachTest {
         }
     }
 
-    @Test
-    void losses_pauses_crashes_and_cuts_that_heal_are_no_reason_to_complain() {
-        Seeds.each(50, seed -> {
+    @Seeded(50)
+    void losses_pauses_crashes_and_cuts_that_heal_are_no_reason_to_complain(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = agreed(8, seed);
             silent(sim, () -> {
                 sim.loss(0.3).run(Duration.ofMinutes(3));
@@ -88,9 +90,9 @@ class ReachTest {
         });
     }
 
-    @Test
-    void whoever_is_left_alone_says_that_instead() {
-        Simulation sim = agreed(2, 7);
+    @Seeded
+    void whoever_is_left_alone_says_that_instead(long seed) {
+        Simulation sim = agreed(2, seed);
         sim.cuts().unasked(sim.nodes(1, 2), sim.nodes(0, 1));
         sim.runUntil(() -> reach(sim, 0) == Reach.UNREACHED, SOON);
         sim.crash(1);

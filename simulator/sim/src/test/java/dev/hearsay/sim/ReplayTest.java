@@ -10,12 +10,13 @@ import dev.hearsay.core.Message;
 import dev.hearsay.core.StreamMessage.PushPull;
 import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /**
  * Whoever can see and send packets sends what was said before: without the key, too, because nothing in an encrypted
@@ -37,9 +38,10 @@ class ReplayTest {
         return Bytes.of(text.getBytes(java.nio.charset.StandardCharsets.US_ASCII));
     }
 
-    @Test
-    void everything_ever_said_can_be_sent_again_at_once_and_much_later_and_changes_nothing_in_the_end() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void everything_ever_said_can_be_sent_again_at_once_and_much_later_and_changes_nothing_in_the_end(
+            RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Random random = new Random(seed);
             Simulation sim = Simulation.of(10)
                     .seed(seed)
@@ -76,9 +78,9 @@ class ReplayTest {
         });
     }
 
-    @Test
-    void a_dead_member_is_not_kept_alive_by_acks_it_once_gave_to_the_former_self_of_the_prober() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void a_dead_member_is_not_kept_alive_by_acks_it_once_gave_to_the_former_self_of_the_prober(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(2, seed);
             Wiretap tap = Wiretap.on(sim);
             sim.run(Duration.ofMinutes(2));
@@ -100,9 +102,9 @@ class ReplayTest {
                         && compound.parts().stream().anyMatch(kind::isInstance));
     }
 
-    @Test
-    void a_node_that_gets_all_its_own_packets_back_harms_nobody_and_still_notices_a_crash() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void a_node_that_gets_all_its_own_packets_back_harms_nobody_and_still_notices_a_crash(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(8, seed);
             Heard heard = Heard.in(sim);
             sim.listen(new Simulation.Listener() {
@@ -120,9 +122,9 @@ class ReplayTest {
         });
     }
 
-    @Test
-    void packets_that_come_three_times_and_in_any_order_harm_nobody_and_hide_no_crash() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void packets_that_come_three_times_and_in_any_order_harm_nobody_and_hide_no_crash(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Random random = new Random(seed);
             Simulation sim = joined(8, seed);
             Heard heard = Heard.in(sim);

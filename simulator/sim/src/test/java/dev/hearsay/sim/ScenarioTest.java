@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -29,9 +31,9 @@ class ScenarioTest {
         return sim;
     }
 
-    @Test
-    void fifty_nodes_join_through_one_and_nobody_suspects_anybody() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void fifty_nodes_join_through_one_and_nobody_suspects_anybody(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(50).seed(seed).start();
             Heard heard = Heard.in(sim);
             sim.joinAll();
@@ -43,9 +45,9 @@ class ScenarioTest {
         });
     }
 
-    @Test
-    void three_crashed_nodes_are_declared_failed_by_every_survivor_and_nobody_else_is() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void three_crashed_nodes_are_declared_failed_by_every_survivor_and_nobody_else_is(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(24, seed);
             Heard heard = Heard.in(sim);
             sim.crash(3).crash(11).crash(0);
@@ -55,9 +57,9 @@ class ScenarioTest {
         });
     }
 
-    @Test
-    void a_partition_splits_the_cluster_in_two_which_become_one_again_when_it_heals() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void a_partition_splits_the_cluster_in_two_which_become_one_again_when_it_heals(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(20, seed);
             sim.partition(sim.nodes(0, 8), sim.nodes(8, 20));
             sim.runUntil(
@@ -71,9 +73,9 @@ class ScenarioTest {
         });
     }
 
-    @Test
-    void with_a_fifth_of_all_packets_lost_nobody_alive_ends_up_dead_and_a_crash_is_noticed() {
-        Seeds.each(Seeds.MANY, seed -> assertEquals(0, falseVerdictsUnderLoss(seed)));
+    @Seeded(value = 10, full = 200)
+    void with_a_fifth_of_all_packets_lost_nobody_alive_ends_up_dead_and_a_crash_is_noticed(RandomSeeds seeds) {
+        seeds.inParallel(seed -> assertEquals(0, falseVerdictsUnderLoss(seed)));
     }
 
     /** With these seeds, one member misses a refutation, and its reminder is lost. */
@@ -84,9 +86,9 @@ class ScenarioTest {
         }
     }
 
-    @Test
-    void aMemberThatMissedARefutationInItsPauseCatchesUp() {
-        Seeds.each(3, seed -> {
+    @Seeded(3)
+    void aMemberThatMissedARefutationInItsPauseCatchesUp(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(60, seed);
             SimNode observer = sim.node(0);
             String suspect = sim.node(1).name();
@@ -124,9 +126,9 @@ class ScenarioTest {
         return sim.falseVerdicts();
     }
 
-    @Test
-    void a_short_pause_is_suspected_at_most_and_a_long_one_is_taken_back() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void a_short_pause_is_suspected_at_most_and_a_long_one_is_taken_back(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(16, seed);
             Heard heard = Heard.in(sim);
             sim.pause(5).run(Duration.ofSeconds(3)).resume(5);
@@ -142,9 +144,9 @@ class ScenarioTest {
         });
     }
 
-    @Test
-    void a_node_that_says_goodbye_is_seen_as_left_within_two_seconds_and_never_as_failed() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void a_node_that_says_goodbye_is_seen_as_left_within_two_seconds_and_never_as_failed(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(20, seed);
             Heard heard = Heard.in(sim);
             sim.leave(4);
@@ -160,9 +162,9 @@ class ScenarioTest {
         });
     }
 
-    @Test
-    void a_node_restarted_before_anybody_noticed_is_back_at_once() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void a_node_restarted_before_anybody_noticed_is_back_at_once(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(16, seed);
             Heard heard = Heard.in(sim);
             sim.crash(9).run(Duration.ofMillis(300)).restart(9).join(9, 0);
@@ -172,9 +174,9 @@ class ScenarioTest {
         });
     }
 
-    @Test
-    void a_node_restarted_at_another_address_after_it_failed_takes_its_name_back() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void a_node_restarted_at_another_address_after_it_failed_takes_its_name_back(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(16, seed);
             sim.crash(9);
             sim.awaitAllSee(15, DETECTED);
@@ -186,9 +188,9 @@ class ScenarioTest {
         });
     }
 
-    @Test
-    void a_node_that_can_hear_but_not_speak_is_given_up_and_comes_back() {
-        Seeds.each(Seeds.MANY, seed -> {
+    @Seeded(value = 10, full = 200)
+    void a_node_that_can_hear_but_not_speak_is_given_up_and_comes_back(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(12, seed);
             sim.cut(sim.nodes(2, 3), sim.nodes());
             sim.runUntil(

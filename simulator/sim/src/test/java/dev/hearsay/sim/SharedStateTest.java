@@ -22,6 +22,9 @@ import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.StateOverrun;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +36,7 @@ import org.junit.jupiter.api.Test;
 
 /** Shared state in clusters: how it spreads, and that all come to the same. */
 @Tag("slow")
-class SharedStateTest {
+class SharedStateTest implements OneSeed {
     static Delegate with(StateConfig config) {
         return new Delegate() {
             @Override
@@ -102,26 +105,24 @@ class SharedStateTest {
     }
 
     /** Mercier, Hayez, Matos 2017: n + o(n) payloads with push, then pull; a fan-out of 4 switches at a tenth of the members. */
-    @Test
-    void a_write_is_at_a_thousand_members_in_a_moment_and_has_gone_about_once_to_each() {
-        for (long seed = 1; seed <= 5; seed++) {
-            Simulation sim = cluster(1000, seed);
-            sim.run(Duration.ofSeconds(1));
-            write(sim, 7, put("k", "v".repeat(500)));
-            sim.run(Duration.ofMillis(100));
-            long there = sim.nodes().stream().filter(n -> get(n, "k") != null).count();
-            double copies = count(sim, Counter.STATE_COPIES) / 1000.0;
-            // Of 1,000, about 1000 e^-12 miss three rounds of four announcements.
-            assertTrue(there >= 998, "seed " + seed + ": at " + there);
-            assertTrue(copies < 1.15, "seed " + seed + ": " + copies + " copies");
-            sim.runUntil(() -> equal(sim), Duration.ofSeconds(10));
-        }
+    @Seeded(5)
+    void a_write_is_at_a_thousand_members_in_a_moment_and_has_gone_about_once_to_each(long seed) {
+        Simulation sim = cluster(1000, seed);
+        sim.run(Duration.ofSeconds(1));
+        write(sim, 7, put("k", "v".repeat(500)));
+        sim.run(Duration.ofMillis(100));
+        long there = sim.nodes().stream().filter(n -> get(n, "k") != null).count();
+        double copies = count(sim, Counter.STATE_COPIES) / 1000.0;
+        // Of 1,000, about 1000 e^-12 miss three rounds of four announcements.
+        assertTrue(there >= 998, "at " + there);
+        assertTrue(copies < 1.15, copies + " copies");
+        sim.runUntil(() -> equal(sim), Duration.ofSeconds(10));
     }
 
     @Test
     void in_a_small_busy_pool_writes_come_unasked_and_lost_ones_come_before_an_exchange() {
         for (double loss : new double[] {0, 0.05}) {
-            Simulation sim = cluster(20, 1);
+            Simulation sim = cluster(20, seed());
             sim.loss(loss);
             for (int i = 0; i < 2000; i++) {
                 write(sim, i % 20, put("key" + i, "v"));
@@ -143,7 +144,7 @@ class SharedStateTest {
 
     @Test
     void in_a_small_busy_pool_others_pass_a_large_value_on() {
-        Simulation sim = cluster(20, 1);
+        Simulation sim = cluster(20, seed());
         int length = 60_000;
         for (int i = 0; i < 400; i++) {
             write(sim, i % 20, put("key" + i, i == 200 ? "v".repeat(length) : "v"));
@@ -156,7 +157,7 @@ class SharedStateTest {
 
     @Test
     void mail_that_a_broken_link_loses_comes_from_others_before_an_exchange() {
-        Simulation sim = cluster(20, 1);
+        Simulation sim = cluster(20, seed());
         for (int i = 0; i < 10; i++) {
             sim.cutLink(i, i + 10);
         }
@@ -209,7 +210,7 @@ class SharedStateTest {
 
     @Test
     void in_a_flood_of_mail_members_compare_more_rarely_and_a_lost_write_is_repaired_afterwards() {
-        Simulation sim = cluster(4, 1);
+        Simulation sim = cluster(4, seed());
         sim.loss(0.02);
         flood(sim, 3);
         long before = count(sim, Counter.STATE_EXCHANGES);
@@ -225,7 +226,7 @@ class SharedStateTest {
 
     @Test
     void after_a_flood_members_compare_each_second_again() {
-        Simulation sim = cluster(4, 1);
+        Simulation sim = cluster(4, seed());
         flood(sim, 3);
         long before = count(sim, Counter.STATE_EXCHANGES);
         // Members that stay in sync would rest.
@@ -239,7 +240,7 @@ class SharedStateTest {
 
     @Test
     void a_member_that_has_never_caught_up_keeps_trying_in_a_flood() {
-        Simulation sim = cluster(5, 1);
+        Simulation sim = cluster(5, seed());
         // It hears the mail, but nobody hears its questions.
         sim.cut(List.of(sim.node(4)), sim.nodes().subList(0, 4));
         flood(sim, 3);
@@ -248,7 +249,7 @@ class SharedStateTest {
 
     @Test
     void nobody_asks_for_a_mailed_version_that_it_had_and_that_was_replaced() {
-        Simulation sim = cluster(4, 1);
+        Simulation sim = cluster(4, seed());
         flood(sim, 1);
         Entry replaced = sim.node(0).core().state().entries().firstEntry().getValue();
         flood(sim, 1);
@@ -280,7 +281,7 @@ class SharedStateTest {
 
     @Test
     void in_sync_a_comparison_takes_at_most_64_bytes_each_way_however_much_there_is() {
-        Simulation sim = cluster(4, 1);
+        Simulation sim = cluster(4, seed());
         for (int i = 0; i < 2000; i++) {
             write(sim, i % 4, put("key" + i, "some value"));
             sim.run(Duration.ofMillis(1));
@@ -296,9 +297,9 @@ class SharedStateTest {
     }
 
     /** The member was forgotten by all while it was away: it has what they deleted, and they have not what it wrote. */
-    @Test
-    void who_was_away_for_longer_than_members_are_remembered_brings_nothing_back_and_loses_nothing() {
-        Seeds.each(50, seed -> {
+    @Seeded(50)
+    void who_was_away_for_longer_than_members_are_remembered_brings_nothing_back_and_loses_nothing(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(5)
                     .seed(seed)
                     .warm()
@@ -483,7 +484,7 @@ class SharedStateTest {
 
     @Test
     void a_new_member_fetches_everything_over_streams_and_says_how_far_it_is() {
-        Simulation sim = cluster(5, 1);
+        Simulation sim = cluster(5, seed());
         for (int i = 0; i < 6000; i++) {
             write(sim, i % 4, put("key" + i, "v".repeat(300)));
             if (i % 20 == 0) {

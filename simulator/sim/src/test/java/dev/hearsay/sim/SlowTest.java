@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Message;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -37,9 +39,9 @@ class SlowTest {
         return Parcels.until(sim, 1, pings);
     }
 
-    @Test
-    void one_that_can_keep_up_is_suspected_by_nobody() {
-        Seeds.each(50, seed -> {
+    @Seeded(50)
+    void one_that_can_keep_up_is_suspected_by_nobody(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = warm(seed).slow(3, Duration.ofMillis(5));
             Heard heard = Heard.in(sim);
             sim.run(Duration.ofMinutes(2));
@@ -49,11 +51,11 @@ class SlowTest {
     }
 
     /** It has some ten timers and messages a second to take, and can take two. */
-    @Test
-    void one_that_cannot_keep_up_is_suspected_notices_itself_accuses_nobody_and_recovers() {
+    @Seeded(value = 10, full = 200)
+    void one_that_cannot_keep_up_is_suspected_notices_itself_accuses_nobody_and_recovers(RandomSeeds seeds) {
         AtomicLong suspected = new AtomicLong();
         AtomicLong accused = new AtomicLong();
-        Seeds.each(Seeds.MANY, seed -> {
+        seeds.inParallel(seed -> {
             Simulation sim = warm(seed).slow(3, Duration.ofMillis(500));
             Heard heard = Heard.in(sim);
             sim.run(Duration.ofMinutes(2));
@@ -65,7 +67,7 @@ class SlowTest {
             assertTrue(sim.node(3).core().vitals().health() > 0);
             sim.slow(3, Duration.ZERO).awaitAgreement(Duration.ofMinutes(15));
         });
-        assertEquals(Seeds.MANY, suspected.get());
+        assertEquals(seeds.size(), suspected.get());
         assertEquals(0, accused.get());
     }
 
@@ -87,9 +89,9 @@ class SlowTest {
         assertEquals(0, sim.node(0).inputsWaiting());
     }
 
-    @Test
-    void a_slow_machine_stays_slow_through_pauses_blocks_and_restarts() {
-        Seeds.each(50, seed -> {
+    @Seeded(50)
+    void a_slow_machine_stays_slow_through_pauses_blocks_and_restarts(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = warm(seed).slow(3, Duration.ofMillis(20));
             sim.run(Duration.ofSeconds(10)).pause(3).run(Duration.ofSeconds(3)).resume(3);
             sim.run(Duration.ofSeconds(10)).block(3).run(Duration.ofSeconds(3)).unblock(3);

@@ -13,6 +13,8 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -21,7 +23,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /**
  * Everything at once: writes of all types while packets are lost, doubled and overtaken, the network breaks in two, processes die and come
@@ -274,9 +275,9 @@ class StateChaosTest {
         return SharedStateTest.bytes(text);
     }
 
-    @Test
-    void all_come_to_the_same_and_nothing_is_lost_or_comes_back() {
-        Seeds.each(Seeds.scaled(500), seed -> {
+    @Seeded(value = 25, full = 500)
+    void all_come_to_the_same_and_nothing_is_lost_or_comes_back(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Chaos chaos = new Chaos(seed);
             for (int i = 0; i < STEPS; i++) {
                 chaos.step();

@@ -6,6 +6,7 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.Write;
+import dev.hearsay.seeds.OneSeed;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,14 +16,14 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What a steady flow of small writes costs, and how long each takes. */
-class SteadyWritesTest {
+class SteadyWritesTest implements OneSeed {
     private final Map<Long, Duration> writtenAt = new HashMap<>();
     private final List<Duration> delays = new ArrayList<>();
     private int written;
 
     private Simulation pool(int members) {
         Simulation sim = Simulation.of(members)
-                .seed(1)
+                .seed(seed())
                 .warm()
                 .unchecked()
                 .delegates(node -> SharedStateTest.with(StateConfig.DEFAULTS))

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.StreamFailure;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -79,9 +81,9 @@ class StreamTest {
         assertEquals(List.of(StreamFailure.TIMEOUT), failures());
     }
 
-    @Test
-    void loss_delays_a_stream_and_does_not_break_it() {
-        Seeds.each(20, seed -> {
+    @Seeded(20)
+    void loss_delays_a_stream_and_does_not_break_it(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation lossy = Simulation.of(2)
                     .seed(seed)
                     .network(Network.fixed(Duration.ofMillis(10)).withLoss(0.5))

@@ -5,11 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Reach;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** A node that others suspect again and again says so, though some of their pings arrive. */
 @Tag("slow")
@@ -34,9 +35,9 @@ class SuspectedAgainTest {
                 .toList();
     }
 
-    @Test
-    void an_address_that_most_of_the_members_do_not_reach_is_noticed_by_who_announces_it_alone() {
-        Seeds.each(10, seed -> {
+    @Seeded(10)
+    void an_address_that_most_of_the_members_do_not_reach_is_noticed_by_who_announces_it_alone(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Heard heard = troubled(
                     seed, Duration.ofMinutes(30), sim -> sim.cuts().unasked(sim.nodes(4, NODES), sim.nodes(0, 1)));
             assertEquals(List.of(Reach.SUSPECTED, Reach.REACHED), told(heard, "n0"));
@@ -44,9 +45,9 @@ class SuspectedAgainTest {
         });
     }
 
-    @Test
-    void a_network_that_loses_every_third_packet_looks_the_same_to_everybody_in_it() {
-        Seeds.each(10, seed -> {
+    @Seeded(10)
+    void a_network_that_loses_every_third_packet_looks_the_same_to_everybody_in_it(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Heard heard = troubled(seed, Duration.ofMinutes(30), sim -> sim.loss(0.3));
             for (int node = 0; node < NODES; node++) {
                 List<Reach> told = told(heard, "n" + node);
@@ -55,9 +56,9 @@ class SuspectedAgainTest {
         });
     }
 
-    @Test
-    void a_member_that_hears_nobody_and_accuses_all_is_no_reason_to_complain_for_the_others() {
-        Seeds.each(10, seed -> {
+    @Seeded(10)
+    void a_member_that_hears_nobody_and_accuses_all_is_no_reason_to_complain_for_the_others(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Heard heard = troubled(
                     seed,
                     Duration.ofMinutes(30),
@@ -67,9 +68,9 @@ class SuspectedAgainTest {
         });
     }
 
-    @Test
-    void who_stands_still_again_and_again_knows_that_it_is_not_the_network() {
-        Seeds.each(10, seed -> {
+    @Seeded(10)
+    void who_stands_still_again_and_again_knows_that_it_is_not_the_network(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Heard heard = troubled(seed, Duration.ZERO, sim -> {
                 for (int time = 0; time < 40; time++) {
                     sim.pause(3).run(Duration.ofSeconds(15)).resume(3).run(Duration.ofSeconds(30));

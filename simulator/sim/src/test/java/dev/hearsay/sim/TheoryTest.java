@@ -5,13 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.Event;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** Holds the simulated protocol against what the papers say it must do. */
 @Tag("slow")
@@ -32,11 +33,10 @@ class TheoryTest {
      * the size. From the ping to the suspicion it then takes the probe timeout, half a period, as the crashed machine
      * refuses the stream. Without guard streams, which notice it at once.
      */
-    @Test
-    void a_crash_is_first_pinged_in_period_one_and_a_half_on_average() {
-        int seeds = 200;
+    @Seeded(200)
+    void a_crash_is_first_pinged_in_period_one_and_a_half_on_average(RandomSeeds seeds) {
         AtomicLong periods = new AtomicLong();
-        Seeds.each(seeds, seed -> {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(16)
                     .seed(seed)
                     .config(Config.lan().toBuilder().guards(0).build())
@@ -49,8 +49,8 @@ class TheoryTest {
             periods.addAndGet((suspected.toMillis() - 500) / 1_000 + 1);
         });
         assertTrue(
-                periods.get() >= 1.33 * seeds && periods.get() <= 1.83 * seeds,
-                () -> "the first ping falls into period " + (double) periods.get() / seeds);
+                periods.get() >= 1.33 * seeds.size() && periods.get() <= 1.83 * seeds.size(),
+                () -> "the first ping falls into period " + (double) periods.get() / seeds.size());
     }
 
     /**
@@ -59,10 +59,10 @@ class TheoryTest {
      * over, and pings carry it as well: less is possible, more is not. The growth is logarithmic all the same. With rounds on
      * the tick only, as the theory has it; what forwarding at once makes of it is in {@link NewsTest}.
      */
-    @Test
-    void news_reaches_everybody_in_a_logarithmic_number_of_gossip_rounds() {
-        double few = roundsUntilAllKnow(16);
-        double many = roundsUntilAllKnow(64);
+    @Seeded(41)
+    void news_reaches_everybody_in_a_logarithmic_number_of_gossip_rounds(RandomSeeds seeds) {
+        double few = roundsUntilAllKnow(seeds, 16);
+        double many = roundsUntilAllKnow(seeds, 64);
         String rounds = "16 members: " + few + " rounds, 64 members: " + many;
         assertTrue(few >= 1 && few <= 2.9, rounds);
         assertTrue(many >= 1.5 && many <= 4.4, rounds);
@@ -70,10 +70,10 @@ class TheoryTest {
     }
 
     /** The median: now and then gossip misses a member, and the next push/pull is up to 30 s away. */
-    private static double roundsUntilAllKnow(int nodes) {
+    private static double roundsUntilAllKnow(RandomSeeds seeds, int nodes) {
         Bytes news = Bytes.of((byte) 7);
         List<Long> millis = Collections.synchronizedList(new ArrayList<>());
-        Seeds.each(41, seed -> {
+        seeds.inParallel(seed -> {
             Config rounds = Config.lan().toBuilder().forwardDelay(Duration.ZERO).build();
             Simulation sim = joined(Simulation.of(nodes).seed(seed).config(rounds))
                     .run(Duration.ofSeconds(10))
@@ -89,9 +89,9 @@ class TheoryTest {
     }
 
     /** SWIM, section 5: about two messages sent per member and period while nothing happens, whatever the size. */
-    @Test
-    void a_quiet_cluster_sends_two_packets_per_member_and_period() {
-        Seeds.each(10, seed -> {
+    @Seeded(10)
+    void a_quiet_cluster_sends_two_packets_per_member_and_period(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = joined(40, seed).run(Duration.ofSeconds(30));
             long before = sim.totals().packets();
             sim.run(Duration.ofSeconds(50));

@@ -7,6 +7,8 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.event.UserEvents;
 import dev.hearsay.core.query.Question;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -66,9 +67,9 @@ class UserEventsTest {
     }
 
     /** Serf's documentation: "user events are delivered ... to every member"; with loss, by push/pull in the end. */
-    @Test
-    void every_member_hears_each_event_exactly_once_in_spite_of_loss() {
-        Seeds.each(Seeds.scaled(40), seed -> {
+    @Seeded(value = 2, full = 40)
+    void every_member_hears_each_event_exactly_once_in_spite_of_loss(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(50).seed(seed).warm().start();
             sim.loss(0.2);
             Told told = new Told(sim);
@@ -84,9 +85,9 @@ class UserEventsTest {
     }
 
     /** The complaint is Serf's issue 692 the other way round: what was missed in a partition must still come, and once. */
-    @Test
-    void what_happened_on_the_other_side_of_a_partition_is_heard_when_it_heals() {
-        Seeds.each(20, seed -> {
+    @Seeded(20)
+    void what_happened_on_the_other_side_of_a_partition_is_heard_when_it_heals(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(12).seed(seed).start().joinAll();
             sim.awaitAgreement(Duration.ofMinutes(2));
             Told told = new Told(sim);
@@ -103,9 +104,9 @@ class UserEventsTest {
         });
     }
 
-    @Test
-    void a_member_that_comes_later_hears_nothing_of_before_and_hands_it_over_all_the_same() {
-        Simulation sim = Simulation.of(3).seed(5).start();
+    @Seeded
+    void a_member_that_comes_later_hears_nothing_of_before_and_hands_it_over_all_the_same(long seed) {
+        Simulation sim = Simulation.of(3).seed(seed).start();
         Told told = new Told(sim);
         fire(sim, 0, "early");
         sim.join(1, 0).run(Duration.ofSeconds(1));
@@ -119,9 +120,9 @@ class UserEventsTest {
         assertEquals(Set.of(sim.node(0), sim.node(2)), told.times.get("early").keySet());
     }
 
-    @Test
-    void a_flood_of_events_takes_no_more_memory_than_is_allowed_and_the_newest_still_arrive_once() {
-        Simulation sim = Simulation.of(5).seed(3).warm().unchecked().start();
+    @Seeded
+    void a_flood_of_events_takes_no_more_memory_than_is_allowed_and_the_newest_still_arrive_once(long seed) {
+        Simulation sim = Simulation.of(5).seed(seed).warm().unchecked().start();
         Told told = new Told(sim);
         Bytes payload = Bytes.of(new byte[400]);
         for (int i = 0; i < 2 * UserEvents.MAX_BYTES / 400 / 5; i++) {
@@ -138,18 +139,20 @@ class UserEventsTest {
     }
 
     /** Mail reaches all of 20. Of 50 it reaches 32, and rounds of full packets reach the rest. */
+    @Seeded
     @ParameterizedTest
     @CsvSource({"20, 0, 5, 0, 1", "20, 0.05, 1, 5, 1", "50, 0, 1, 50, 3"})
     void thousands_of_events_a_second_arrive_without_a_push_pull(
-            int members, double loss, int perMilli, int mayMiss, int seeds) {
+            int members, double loss, int perMilli, int mayMiss, int runs, RandomSeeds seeds) {
         int missed = 0;
-        for (int seed = 1; seed <= seeds; seed++) {
+        RandomSeeds some = seeds.withCount(runs);
+        for (long seed : some) {
             missed += missedArrivals(members, loss, perMilli, seed);
         }
-        assertTrue(missed <= mayMiss * seeds, missed + " arrivals are missing in " + seeds + " runs");
+        assertTrue(missed <= mayMiss * some.size(), missed + " arrivals are missing in " + some.size() + " runs");
     }
 
-    private static int missedArrivals(int members, double loss, int perMilli, int seed) {
+    private static int missedArrivals(int members, double loss, int perMilli, long seed) {
         Simulation sim = Simulation.of(members).seed(seed).warm().unchecked().start();
         sim.loss(loss);
         Told told = new Told(sim);
@@ -163,9 +166,9 @@ class UserEventsTest {
         return events * members - told.millis.size();
     }
 
-    @Test
-    void a_burst_longer_than_the_queue_of_gossip_reaches_everybody() {
-        Simulation sim = Simulation.of(10).seed(1).warm().unchecked().start();
+    @Seeded
+    void a_burst_longer_than_the_queue_of_gossip_reaches_everybody(long seed) {
+        Simulation sim = Simulation.of(10).seed(seed).warm().unchecked().start();
         Told told = new Told(sim);
         for (int i = 0; i < 6_000; i++) {
             fire(sim, 0, "e" + i);
@@ -209,10 +212,10 @@ class UserEventsTest {
     }
 
     /** Serf's issue 509: a query always waited for its whole time. */
-    @Test
-    void a_query_to_a_hundred_members_ends_long_before_its_time() {
+    @Seeded(40)
+    void a_query_to_a_hundred_members_ends_long_before_its_time(RandomSeeds seeds) {
         List<Long> millis = Collections.synchronizedList(new ArrayList<>());
-        Seeds.each(40, seed -> {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(100).seed(seed).warm().start();
             Answering answering = new Answering(sim);
             ask(sim, (int) seed % 100, 1, 0, Duration.ofSeconds(30));
@@ -221,13 +224,13 @@ class UserEventsTest {
             assertEquals(List.of(), answering.ended.get(0).silent());
         });
         Collections.sort(millis);
-        assertTrue(millis.get(20) < 1_000, () -> "the median of milliseconds, of " + millis);
+        assertTrue(millis.get(millis.size() / 2) < 1_000, () -> "the median of milliseconds, of " + millis);
     }
 
     /** Serf's issue 407, and 439, which brought relays. */
-    @Test
-    void an_answer_whose_direct_way_is_broken_comes_over_a_relay() {
-        Seeds.each(20, seed -> {
+    @Seeded(20)
+    void an_answer_whose_direct_way_is_broken_comes_over_a_relay(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(10).seed(seed).warm().start();
             sim.cutLink(3, 0);
             Answering without = new Answering(sim);

@@ -5,15 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class WarmStartTest {
-    @Test
-    void everybody_is_known_at_time_0_and_nobody_has_anything_to_tell() {
-        Seeds.each(10, seed -> {
+    @Seeded(10)
+    void everybody_is_known_at_time_0_and_nobody_has_anything_to_tell(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(40).seed(seed).warm().start();
             assertEquals(Duration.ZERO, sim.awaitAgreement(Duration.ofSeconds(1)));
             sim.nodes().forEach(node -> assertEquals(0, node.core().vitals().queuedUpdates()));
@@ -25,9 +27,9 @@ class WarmStartTest {
     }
 
     /** Or 1,000 nodes that start together would exchange everything with each other in the same instant. */
-    @Test
-    void periodic_exchanges_are_spread_over_their_interval() {
-        Seeds.each(10, seed -> {
+    @Seeded(10)
+    void periodic_exchanges_are_spread_over_their_interval(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(32).seed(seed).warm().start();
             long before = sim.totals().streamMessages();
             sim.run(Duration.ofSeconds(15));
@@ -38,9 +40,9 @@ class WarmStartTest {
         });
     }
 
-    @Test
-    void a_crash_is_noticed_as_in_a_cluster_that_grew() {
-        Seeds.each(20, seed -> {
+    @Seeded(20)
+    void a_crash_is_noticed_as_in_a_cluster_that_grew(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = Simulation.of(30).seed(seed).warm().start().run(Duration.ofSeconds(2));
             Heard heard = Heard.in(sim);
             sim.crash(3).awaitAllSee(29, Duration.ofSeconds(30));

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Event;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,24 +22,24 @@ class ZoneLossTest {
         return Simulation.of(members).seed(seed).warm().start().run(ofSeconds(members));
     }
 
+    @Seeded(SEEDS)
     @ParameterizedTest(name = "{0} of {1} within {2} ms")
     @CsvSource({"10, 30, 6600", "20, 30, 6600", "5, 7, 9000"})
-    void survivorsFindManyFailuresAlmostAsFastAsOne(int victims, int members, long medianMillis) {
-        List<Duration> times = IntStream.rangeClosed(1, SEEDS)
-                .mapToObj(seed -> {
-                    Simulation sim = settled(members, seed);
-                    IntStream.range(0, victims).forEach(sim::powerOff);
-                    return sim.awaitAllSee(members - victims, ofSeconds(60));
-                })
-                .sorted()
-                .toList();
+    void survivorsFindManyFailuresAlmostAsFastAsOne(int victims, int members, long medianMillis, RandomSeeds seeds) {
+        List<Duration> times = new ArrayList<>();
+        for (long seed : seeds) {
+            Simulation sim = settled(members, seed);
+            IntStream.range(0, victims).forEach(sim::powerOff);
+            times.add(sim.awaitAllSee(members - victims, ofSeconds(60)));
+        }
+        times.sort(null);
 
-        assertTrue(times.get(SEEDS / 2).toMillis() <= medianMillis, times::toString);
+        assertTrue(times.get(times.size() / 2).toMillis() <= medianMillis, times::toString);
     }
 
-    @Test
-    void isolatedMemberSuspectsOnlyTheTargetsOfRegularProbes() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void isolatedMemberSuspectsOnlyTheTargetsOfRegularProbes(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = settled(7, seed);
             Heard heard = Heard.in(sim);
 
@@ -49,9 +51,9 @@ class ZoneLossTest {
         });
     }
 
-    @Test
-    void splitOfTwoSecondsMakesNobodyFail() {
-        Seeds.each(SEEDS, seed -> {
+    @Seeded(SEEDS)
+    void splitOfTwoSecondsMakesNobodyFail(RandomSeeds seeds) {
+        seeds.inParallel(seed -> {
             Simulation sim = settled(7, seed);
             Heard heard = Heard.in(sim);
 

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -22,9 +24,9 @@ class BatchTest {
                         .body());
     }
 
-    @Test
-    void payloadsSurviveAndADamagedBodyNeverThrows() {
-        for (int seed = 0; seed < 1000; seed++) {
+    @Seeded(1000)
+    void payloadsSurviveAndADamagedBodyNeverThrows(RandomSeeds seeds) {
+        for (long seed : seeds) {
             Random random = new Random(seed);
             List<byte[]> payloads = new ArrayList<>();
             for (int i = 2 + random.nextInt(10); i > 0; i--) {
@@ -36,13 +38,13 @@ class BatchTest {
             int from = random.nextInt(payloads.size());
             Batch rest = requireNonNull(Batch.decode(body)).from(from);
             List<byte[]> expected = payloads.subList(from, payloads.size());
-            assertEquals(expected.stream().mapToLong(Batch::weight).sum(), rest.weight(), "seed " + seed);
+            assertEquals(expected.stream().mapToLong(Batch::weight).sum(), rest.weight());
             for (int i = 0; i < expected.size(); i++) {
-                assertArrayEquals(expected.get(i), rest.payload(i), "seed " + seed);
+                assertArrayEquals(expected.get(i), rest.payload(i));
             }
-            assertNull(Batch.decode(Arrays.copyOf(body, random.nextInt(6))), "seed " + seed);
+            assertNull(Batch.decode(Arrays.copyOf(body, random.nextInt(6))));
             body[body.length - 3 - random.nextInt(2 * payloads.size())] ^= (byte) (1 << random.nextInt(8));
-            assertNull(Batch.decode(body), "seed " + seed);
+            assertNull(Batch.decode(body));
         }
     }
 

@@ -19,6 +19,9 @@ import dev.hearsay.api.Seeds;
 import dev.hearsay.api.State;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.core.Config;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.io.OutputStream;
@@ -36,35 +39,34 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a starting member is ready, in virtual time. */
-class ArrivalTest {
+class ArrivalTest implements OneSeed {
     private static final Duration BOUND = ofMinutes(2);
     private static final Duration AT_ONCE = ofMillis(200);
 
-    private SimulatedClusters pool = SimulatedClusters.of(4).seed(1).start();
+    private SimulatedClusters pool = SimulatedClusters.of(4).seed(seed()).start();
 
-    @Test
+    @Seeded(30)
     @Tag("slow")
-    void newcomersThatStartTogetherHaveTheWholeState() {
-        for (int seed = 1; seed <= 30; seed++) {
-            pool = SimulatedClusters.of(5).seed(seed).start().crash(3).crash(4);
-            List<String> seeds = new ArrayList<>(List.of("n0", "n1", "n2", "n3", "n4"));
-            Collections.shuffle(seeds, new Random(seed * 7919L));
-            IntStream.range(0, 3).forEach(node -> pool.cluster(node).seeds(Seeds.of(seeds)));
-            IntStream.range(0, 500).forEach(key -> write(0, "k" + key));
-            pool.run(ofSeconds(20));
-            List<CompletableFuture<Integer>> reads = new ArrayList<>();
-            for (int node = 3; node < 5; node++) {
-                pool.restart(node).seeds(Seeds.of(seeds));
-                reads.add(keysWhenReady(node));
-            }
-            reads.forEach(read -> assertEquals(500, pool.await(read, BOUND)));
+    void newcomersThatStartTogetherHaveTheWholeState(long seed) {
+        pool = SimulatedClusters.of(5).seed(seed).start().crash(3).crash(4);
+        List<String> seeds = new ArrayList<>(List.of("n0", "n1", "n2", "n3", "n4"));
+        Collections.shuffle(seeds, new Random(seed * 7919));
+        IntStream.range(0, 3).forEach(node -> pool.cluster(node).seeds(Seeds.of(seeds)));
+        IntStream.range(0, 500).forEach(key -> write(0, "k" + key));
+        pool.run(ofSeconds(20));
+        List<CompletableFuture<Integer>> reads = new ArrayList<>();
+        for (int node = 3; node < 5; node++) {
+            pool.restart(node).seeds(Seeds.of(seeds));
+            reads.add(keysWhenReady(node));
         }
+        reads.forEach(read -> assertEquals(500, pool.await(read, BOUND)));
     }
 
+    @Seeded(5)
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void sourceThatRestartsEmptyDoesNotMakeANewcomerReady(boolean elsewhere) {
-        for (int seed = 1; seed <= 5; seed++) {
+    void sourceThatRestartsEmptyDoesNotMakeANewcomerReady(boolean elsewhere, RandomSeeds seeds) {
+        for (long seed : seeds) {
             pool = SimulatedClusters.of(3).seed(seed).start();
             seeds(1, "n0");
             IntStream.range(0, 500).forEach(key -> write(0, "k" + key));
@@ -74,27 +76,24 @@ class ArrivalTest {
             pool.await(() -> life(2).phase() == Phase.FETCHING, BOUND);
             pool.crash(0).after(ofSeconds(8), () -> pool.resume(1));
             (elsewhere ? pool.restartElsewhere(0) : pool.restart(0)).seeds(Seeds.of("n1", "n2"));
-            assertEquals(500, pool.await(read, BOUND), "seed " + seed);
+            assertEquals(500, pool.await(read, BOUND));
         }
     }
 
-    @Test
-    void soleSeedThatRestartsUnderSuspicionIsFoundAgain() {
-        for (int seed = 1; seed <= 10; seed++) {
-            pool = SimulatedClusters.of(5).seed(seed).seeds(0).start();
-            write(1, "k");
-            pool.run(ofMinutes(2)).powerOff(0);
-            pool.await(
-                    () -> pool.cluster(1).member("n0").orElseThrow().status() == ClusterMember.Status.SUSPECT, BOUND);
-            pool.run(ofSeconds(1)).restart(0);
-            pool.await(() -> map(0).get("k") != null, BOUND);
-            pool.awaitAgreement(BOUND);
-        }
+    @Seeded(10)
+    void soleSeedThatRestartsUnderSuspicionIsFoundAgain(long seed) {
+        pool = SimulatedClusters.of(5).seed(seed).seeds(0).start();
+        write(1, "k");
+        pool.run(ofMinutes(2)).powerOff(0);
+        pool.await(() -> pool.cluster(1).member("n0").orElseThrow().status() == ClusterMember.Status.SUSPECT, BOUND);
+        pool.run(ofSeconds(1)).restart(0);
+        pool.await(() -> map(0).get("k") != null, BOUND);
+        pool.awaitAgreement(BOUND);
     }
 
     @Test
     void newcomersThatStartTogetherAskOnlyTheirSeed() {
-        pool = SimulatedClusters.of(20).seed(1).start();
+        pool = SimulatedClusters.of(20).seed(seed()).start();
         IntStream.range(1, 20).forEach(node -> seeds(node, "n0"));
         for (int node = 1; node < 20; node++) {
             awaitReady(node, AT_ONCE);
@@ -131,18 +130,16 @@ class ArrivalTest {
         assertTrue(life(0).founded());
     }
 
-    @Test
-    void aColdStartMergesAllStoresFirst() {
-        for (int seed = 1; seed <= 10; seed++) {
-            pool = SimulatedClusters.of(4).seed(seed).durable(node -> true).start();
-            IntStream.range(0, 4).forEach(node -> write(node, "k" + node));
-            IntStream.range(0, 4).forEach(pool.run(ofSeconds(5))::crash);
-            IntStream.range(0, 4).forEach(node -> pool.restart(node).seeds(Seeds.of("n0", "n1", "n2", "n3")));
-            IntStream.range(0, 4)
-                    .mapToObj(this::keysWhenReady)
-                    .toList()
-                    .forEach(read -> assertEquals(4, pool.await(read, AT_ONCE)));
-        }
+    @Seeded(10)
+    void aColdStartMergesAllStoresFirst(long seed) {
+        pool = SimulatedClusters.of(4).seed(seed).durable(node -> true).start();
+        IntStream.range(0, 4).forEach(node -> write(node, "k" + node));
+        IntStream.range(0, 4).forEach(pool.run(ofSeconds(5))::crash);
+        IntStream.range(0, 4).forEach(node -> pool.restart(node).seeds(Seeds.of("n0", "n1", "n2", "n3")));
+        IntStream.range(0, 4)
+                .mapToObj(this::keysWhenReady)
+                .toList()
+                .forEach(read -> assertEquals(4, pool.await(read, AT_ONCE)));
     }
 
     @Test
@@ -233,7 +230,7 @@ class ArrivalTest {
     void aStalledFetchFromALiveMemberKeepsTheNewcomerUnready() {
         Config slowVerdicts = Config.lan().toBuilder().suspicionMult(1000).build();
         pool = SimulatedClusters.of(2)
-                .seed(1)
+                .seed(seed())
                 .config(slowVerdicts)
                 .network(Network.lan().withBandwidth(5_000))
                 .start();
@@ -265,7 +262,7 @@ class ArrivalTest {
     private void stallMerge() {
         Config slowVerdicts = Config.lan().toBuilder().suspicionMult(1000).build();
         pool = SimulatedClusters.of(2)
-                .seed(1)
+                .seed(seed())
                 .config(slowVerdicts)
                 .network(Network.lan().withBandwidth(5_000))
                 .start();

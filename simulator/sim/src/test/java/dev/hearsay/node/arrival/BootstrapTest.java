@@ -14,6 +14,8 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.node.arrival.Deployment.Outcome;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import java.util.ArrayList;
@@ -31,7 +33,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Whether a member can become ready without its cluster's data, and how long a first start takes. */
 @Tag("slow")
 class BootstrapTest {
-    private static final int RUNS = 3;
     private static final String TWO = "n0,n1";
     private static final String THREE = "n0,n1,n2";
     private static final String PODS = "pods";
@@ -127,28 +128,32 @@ class BootstrapTest {
                 safe("one machine stays off", d -> d.powerOff(0).after(120).startWithin(5, THREE, List.of(1, 2))));
     }
 
+    @Seeded(3)
     @ParameterizedTest
     @MethodSource("restarts")
-    void memberStartsBesideARunningCluster(Case row) {
-        check(row, SimulatedClusters.of(6), d -> {});
+    void memberStartsBesideARunningCluster(Case row, RandomSeeds seeds) {
+        check(row, seeds, SimulatedClusters.of(6), d -> {});
     }
 
+    @Seeded(3)
     @ParameterizedTest
     @MethodSource("powerCuts")
-    void threeMembersWithTwoStateFilesReturnFromAPowerCut(Case row) {
+    void threeMembersWithTwoStateFilesReturnFromAPowerCut(Case row, RandomSeeds seeds) {
         check(
                 row,
+                seeds,
                 SimulatedClusters.of(3).durable(machine -> machine < 2),
                 d -> d.form(3, THREE).kill(1).kill(2));
     }
 
-    private static void check(Case row, SimulatedClustersBuilder builder, Consumer<Deployment> before) {
-        for (int seed = 1; seed <= RUNS; seed++) {
+    private static void check(
+            Case row, RandomSeeds seeds, SimulatedClustersBuilder builder, Consumer<Deployment> before) {
+        for (long seed : seeds) {
             for (Bootstrap mode : List.of(Bootstrap.AUTO, Bootstrap.MAJORITY)) {
                 Deployment deployment = new Deployment(builder.seed(seed), mode);
                 before.andThen(row.steps).accept(deployment);
                 Outcome outcome = deployment.outcome();
-                assertEquals(row.outcome, outcome, mode + " and seed " + seed);
+                assertEquals(row.outcome, outcome, mode.name());
             }
         }
     }

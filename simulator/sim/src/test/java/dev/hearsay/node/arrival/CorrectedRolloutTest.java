@@ -13,9 +13,9 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.node.presence.SilentMembers;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -26,9 +26,9 @@ class CorrectedRolloutTest {
     private SimulatedClusters clusters;
     private List<Integer> readyPods = List.of();
 
-    @SimulatedTest(nodes = 4, seeds = 3)
-    void correctedPodIsReadyBesideBrokenOnes(SimulatedClustersBuilder builder) {
-        refuseAtOldPods(builder);
+    @Seeded(3)
+    void correctedPodIsReadyBesideBrokenOnes(long seed) {
+        refuseAtOldPods(SimulatedClusters.of(4).seed(seed));
         CompletableFuture<Void> ready = start(3, SEED);
         clusters.run(ofSeconds(55));
         assertFalse(ready.isDone());
@@ -40,45 +40,49 @@ class CorrectedRolloutTest {
     }
 
     /** To the new pod, a firewall that rejects looks like these machines without a process. */
-    @SimulatedTest(nodes = 4, seeds = 1)
-    void refusalsDoNotCountWhileAnyPodIsReady(SimulatedClustersBuilder builder) {
-        refuseAtOldPods(builder);
+    @Seeded
+    void refusalsDoNotCountWhileAnyPodIsReady(long seed) {
+        refuseAtOldPods(SimulatedClusters.of(4).seed(seed));
         readyPods = List.of(0);
         assertWaits(start(3, SEED));
     }
 
-    @SimulatedTest(nodes = 4, seeds = 1)
-    void readyPodThatDnsListsLateEndsTheCount(SimulatedClustersBuilder builder) {
-        refuseAtOldPods(builder);
+    @Seeded
+    void readyPodThatDnsListsLateEndsTheCount(long seed) {
+        refuseAtOldPods(SimulatedClusters.of(4).seed(seed));
         clusters.after(ofSeconds(45), () -> readyPods = List.of(0));
         assertWaits(start(3, SEED));
     }
 
-    @SimulatedTest(nodes = 4, seeds = 1)
-    void silenceNeverCounts(SimulatedClustersBuilder builder) {
-        begin(builder).isolate(3);
+    @Seeded
+    void silenceNeverCounts(long seed) {
+        begin(SimulatedClusters.of(4).seed(seed)).isolate(3);
         assertWaits(start(3, SEED));
     }
 
     /** Kubernetes calls a pod unready if its node is cut off. */
-    @SimulatedTest(nodes = 4, seeds = 3)
-    void newPodWaitsForASilentOneAndGetsItsData(SimulatedClustersBuilder builder) {
-        CompletableFuture<Void> ready = waitBesideSilentPod(builder);
+    @Seeded(3)
+    void newPodWaitsForASilentOneAndGetsItsData(long seed) {
+        CompletableFuture<Void> ready =
+                waitBesideSilentPod(SimulatedClusters.of(4).seed(seed));
         clusters.heal();
         clusters.await(ready, ofMinutes(2));
         assertEquals("v", clusters.cluster(3).state().map("m", Codec.TEXT).get("k"));
     }
 
-    @SimulatedTest(nodes = 4, seeds = 3)
-    void deletingTheSilentPodEndsTheWait(SimulatedClustersBuilder builder) {
-        CompletableFuture<Void> ready = waitBesideSilentPod(builder);
+    @Seeded(3)
+    void deletingTheSilentPodEndsTheWait(long seed) {
+        CompletableFuture<Void> ready =
+                waitBesideSilentPod(SimulatedClusters.of(4).seed(seed));
         clusters.dns(name -> name.equals("orders") ? List.of(1, 2, 3) : readyPods);
         clusters.await(ready, ofMinutes(2));
     }
 
-    @SimulatedTest(nodes = 4, seeds = 1)
-    void podWithAStateFileThatStartsLateBringsItsData(SimulatedClustersBuilder builder) {
-        begin(builder.durable(node -> node == 0)).crash(1).crash(2);
+    @Seeded
+    void podWithAStateFileThatStartsLateBringsItsData(long seed) {
+        begin(SimulatedClusters.of(4).seed(seed).durable(node -> node == 0))
+                .crash(1)
+                .crash(2);
         clusters.await(clusters.cluster(0).state().map("m", Codec.TEXT).put("k", "v"), ofSeconds(10));
         clusters.crash(0);
         clusters.await(start(3, SEED), ofSeconds(90));
@@ -103,29 +107,30 @@ class CorrectedRolloutTest {
         return ready;
     }
 
-    @SimulatedTest(nodes = 4, seeds = 1)
-    void failingDnsEndsTheCount(SimulatedClustersBuilder builder) {
-        refuseAtOldPods(builder);
+    @Seeded
+    void failingDnsEndsTheCount(long seed) {
+        refuseAtOldPods(SimulatedClusters.of(4).seed(seed));
         clusters.after(ofSeconds(30), () -> clusters.failLookups(3, true));
         assertWaits(start(3, SEED));
     }
 
-    @SimulatedTest(nodes = 4, seeds = 1)
-    void refusalsDoNotCountWithoutAReadyName(SimulatedClustersBuilder builder) {
-        refuseAtOldPods(builder);
+    @Seeded
+    void refusalsDoNotCountWithoutAReadyName(long seed) {
+        refuseAtOldPods(SimulatedClusters.of(4).seed(seed));
         assertWaits(start(3, "orders"));
     }
 
-    @SimulatedTest(nodes = 4, seeds = 1)
-    void readyNameSpeaksOnlyForItsOwnSeed(SimulatedClustersBuilder builder) {
-        refuseAtOldPods(builder);
+    @Seeded
+    void readyNameSpeaksOnlyForItsOwnSeed(long seed) {
+        refuseAtOldPods(SimulatedClusters.of(4).seed(seed));
         clusters.dns(name -> name.equals("orders") ? List.of(3) : List.of());
         assertWaits(start(3, SEED, clusters.address(0), clusters.address(1)));
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void readyMemberReportsANameThatListsNobody(SimulatedClustersBuilder builder) {
-        clusters = builder.start().dns(name -> name.equals("orders") ? List.of(0) : readyPods);
+    @Seeded
+    void readyMemberReportsANameThatListsNobody(long seed) {
+        clusters =
+                SimulatedClusters.of(1).seed(seed).start().dns(name -> name.equals("orders") ? List.of(0) : readyPods);
         clusters.await(start(0, SEED), ofSeconds(10));
         clusters.run(ofMinutes(7));
         assertEquals("1", clusters.cluster(0).stats().get("hearsay.condition_ready_name_empty"));
@@ -134,11 +139,11 @@ class CorrectedRolloutTest {
         assertEquals("0", clusters.cluster(0).stats().get("hearsay.condition_ready_name_empty"));
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void malformedReadyNameIsRefused(SimulatedClustersBuilder builder) {
-        Cluster member = builder.start().cluster(0);
-        for (String seed : List.of("ready=orders", "ready=/orders", "ready=a:7946/orders", "ready=10.0.0.1/orders")) {
-            assertTrue(assertThrows(IllegalArgumentException.class, () -> member.seeds(Seeds.of(seed)))
+    @Seeded
+    void malformedReadyNameIsRefused(long seed) {
+        Cluster member = SimulatedClusters.of(1).seed(seed).start().cluster(0);
+        for (String name : List.of("ready=orders", "ready=/orders", "ready=a:7946/orders", "ready=10.0.0.1/orders")) {
+            assertTrue(assertThrows(IllegalArgumentException.class, () -> member.seeds(Seeds.of(name)))
                     .getMessage()
                     .contains("write ready=NAME/SEED"));
         }

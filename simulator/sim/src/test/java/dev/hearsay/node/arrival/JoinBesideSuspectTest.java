@@ -6,9 +6,8 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
-import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,9 +17,10 @@ class JoinBesideSuspectTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration SETTLING = Duration.ofSeconds(15);
 
-    @SimulatedTest(nodes = 3, seeds = 10)
-    void theMessageOfAShortJobReachesASuspectedSubscriber(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.seeds(0).start().crash(2);
+    @Seeded(10)
+    void theMessageOfAShortJobReachesASuspectedSubscriber(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(3).seed(seed).seeds(0).start().crash(2);
         List<String> heard = new ArrayList<>();
         clusters.cluster(1).topic("news", Codec.TEXT).subscribe(message -> heard.add(message.payload()));
 
@@ -33,9 +33,10 @@ class JoinBesideSuspectTest {
         assertEquals(List.of("hello"), heard);
     }
 
-    @SimulatedTest(nodes = 3, seeds = 10)
-    void aSuspectRemainsTheOnlyHolderOfItsPartitionsWhenTheSeedCrashes(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.seeds(0).start().crash(2);
+    @Seeded(10)
+    void aSuspectRemainsTheOnlyHolderOfItsPartitionsWhenTheSeedCrashes(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(3).seed(seed).seeds(0).start().crash(2);
         List<Integer> held = new ArrayList<>();
         clusters.cluster(1)
                 .partitions()
@@ -69,9 +70,10 @@ class JoinBesideSuspectTest {
         assertEquals(List.of(), doubled);
     }
 
-    @SimulatedTest(nodes = 3, seeds = 10)
-    void aSuspectThatNeverAnswersFailsAtTheNewcomerToo(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.seeds(0).start().crash(2);
+    @Seeded(10)
+    void aSuspectThatNeverAnswersFailsAtTheNewcomerToo(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(3).seed(seed).seeds(0).start().crash(2);
 
         Cluster newcomer = joinBesideSuspect(clusters);
         clusters.crash(0);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.Seeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,16 +17,13 @@ import java.util.TreeSet;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class MassStartTest {
     private static final int MEMBERS = 50;
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4})
-    void membersThatStartTogetherReportNoForeignCluster(int seed) {
+    @Seeded(4)
+    void membersThatStartTogetherReportNoForeignCluster(long seed) {
         try (SimulatedClusters pool = SimulatedClusters.of(30)
                 .seed(seed)
                 .seeds(0, 1, 2)
@@ -41,9 +39,8 @@ class MassStartTest {
     }
 
     /** 50 ms for an input is a member's share of two cores among 1,000. */
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
-    void membersThatAreShortOfProcessorTimeAllBecomeReady(int seed) {
+    @Seeded(8)
+    void membersThatAreShortOfProcessorTimeAllBecomeReady(long seed) {
         try (SimulatedClusters pool = SimulatedClusters.of(MEMBERS)
                 .seed(seed)
                 .blockingLimit(Duration.ZERO)

@@ -4,6 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
@@ -15,8 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rolling updates that make more changes than gossip could repeat in full. */
 @Tag("slow")
-class QuickUpdateTest {
-    private static final long SEED = Long.getLong("hearsay.seed", 1);
+class QuickUpdateTest implements OneSeed {
     private static final int MEMBERS = 64;
     private static final int SERF_AGENTS = 8;
 
@@ -42,8 +42,8 @@ class QuickUpdateTest {
         assertTrue(large <= 2 * FLOOR_BYTES + SERVING_BYTES, costs);
     }
 
-    private static long bytes(int members) {
-        try (SimulatedClusters sim = QuickUpdate.machines(members, SEED).start()) {
+    private long bytes(int members) {
+        try (SimulatedClusters sim = QuickUpdate.machines(members, seed()).start()) {
             return new QuickUpdate(sim, 0).run().bytes;
         }
     }
@@ -58,7 +58,8 @@ class QuickUpdateTest {
         "false, SERF,       0.02"
     })
     void newcomers_are_soon_known_and_leavers_go_quickly_without_failing(boolean tcp, Others others, double loss) {
-        SimulatedClustersBuilder machines = QuickUpdate.machines(MEMBERS, SEED).loss(loss);
+        SimulatedClustersBuilder machines =
+                QuickUpdate.machines(MEMBERS, seed()).loss(loss);
         if (others == Others.SERF) {
             LinkAccess.playSerf(machines, machine -> machine < SERF_AGENTS);
         }

@@ -13,6 +13,7 @@ import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.State;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.List;
@@ -24,12 +25,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A rolling update that waits for {@code ready()} keeps all data or stops, and ordinary starts do not wait. */
-class ReadinessTest {
+class ReadinessTest implements OneSeed {
     private static final Duration AT_ONCE = ofMillis(200);
     private static final Duration LONG = ofMinutes(5);
     private static final int KEYS = 50;
 
-    private SimulatedClusters clusters = SimulatedClusters.of(4).seed(1).start();
+    private SimulatedClusters clusters = SimulatedClusters.of(4).seed(seed()).start();
 
     @Test
     void firstMemberIsReadyAtOnce() {
@@ -66,7 +67,7 @@ class ReadinessTest {
 
     @Test
     void votersStartOneAfterTheOther() {
-        clusters = SimulatedClusters.of(3).seed(1).voters(0, 1, 2).start();
+        clusters = SimulatedClusters.of(3).seed(seed()).voters(0, 1, 2).start();
         IntStream.range(0, 3).forEach(clusters::crash);
         for (int node = 0; node < 3; node++) {
             clusters.restart(node);
@@ -197,7 +198,7 @@ class ReadinessTest {
                 ? StateConfig.DEFAULTS.with(limits -> limits.maxBytes = 1 << 20)
                 : StateConfig.DEFAULTS.with(limits -> limits.maxEntries = 30);
         clusters = SimulatedClusters.of(2)
-                .seed(1)
+                .seed(seed())
                 .stateOf(node -> node == 0 ? StateConfig.DEFAULTS : small)
                 .start();
         for (int key = 0; key < KEYS; key++) {
@@ -213,7 +214,7 @@ class ReadinessTest {
     void smallerHeapStopsTheUpdateAlthoughTheStoreHasAllData() {
         StateConfig[] limits = {StateConfig.DEFAULTS};
         clusters = SimulatedClusters.of(2)
-                .seed(1)
+                .seed(seed())
                 .stateOf(node -> limits[0])
                 .durable()
                 .start();
@@ -232,7 +233,7 @@ class ReadinessTest {
     @Test
     void fullClusterCanBeRestarted() {
         StateConfig tight = StateConfig.DEFAULTS.with(limits -> limits.maxEntries = KEYS);
-        clusters = SimulatedClusters.of(3).seed(1).state(tight).durable().start();
+        clusters = SimulatedClusters.of(3).seed(seed()).state(tight).durable().start();
         fill(0, "a");
         fill(1, "b");
         clusters.await(start(1, "n0"), ofSeconds(30));
@@ -259,7 +260,7 @@ class ReadinessTest {
     void membersWithoutRoomDoNotBootstrapWhileTheOldMemberFlaps(int pauseSeconds) {
         StateConfig small = StateConfig.DEFAULTS.with(limits -> limits.maxEntries = 30);
         clusters = SimulatedClusters.of(4)
-                .seed(1)
+                .seed(seed())
                 .stateOf(node -> node == 0 ? StateConfig.DEFAULTS : small)
                 .start();
         fill(0, "k");

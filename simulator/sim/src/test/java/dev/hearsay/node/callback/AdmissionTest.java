@@ -11,30 +11,30 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.HearsayFailure;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.Test;
 
 /** A simulated member admits calls that count as 4 GiB. These calls count as much without taking that memory. */
 class AdmissionTest {
     private static final int MORE_THAN_FIT = 70_000;
 
-    @Test
-    void requestsToAHolderAreRefusedUntilEarlierOnesEnd() {
+    @Seeded
+    void requestsToAHolderAreRefusedUntilEarlierOnesEnd(long seed) {
         SimulatedClusters clusters =
-                SimulatedClusters.of(1).seed(1).voters(0).start().run(ofSeconds(10));
+                SimulatedClusters.of(1).seed(seed).voters(0).start().run(ofSeconds(10));
         byte[] payload = new byte[1 << 20];
 
         assertRefusedUntilEnded(
                 clusters, () -> clusters.cluster(0).leases().requestHolder("leader", RequestType.ECHO, payload));
     }
 
-    @Test
-    void updatesOfARegisterAreRefusedUntilEarlierOnesEnd() {
-        SimulatedClusters clusters = SimulatedClusters.of(1).seed(1).start().run(ofSeconds(1));
+    @Seeded
+    void updatesOfARegisterAreRefusedUntilEarlierOnesEnd(long seed) {
+        SimulatedClusters clusters = SimulatedClusters.of(1).seed(seed).start().run(ofSeconds(1));
         Cluster member = clusters.cluster(0);
 
         assertRefusedUntilEnded(

@@ -12,6 +12,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.lease.Lease;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,9 +23,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member whose processor needs 10 ms for each call. */
-class FloodedMemberTest {
+class FloodedMemberTest implements OneSeed {
     private final SimulatedClusters pool = SimulatedClusters.of(3)
-            .seed(1)
+            .seed(seed())
             .voters(0, 1, 2)
             .start()
             .joinAll(ofSeconds(10))

@@ -11,6 +11,7 @@ import dev.hearsay.api.Condition;
 import dev.hearsay.api.State;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -19,16 +20,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A pool without UDP, or without room, keeps services working and says what is wrong. */
 @Tag("slow")
 class ImpairedPoolTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @Seeded(5)
     void stateAndServicesArriveWithoutUdpAndTheWarningStays(long seed) {
         SimulatedClusters pool =
                 SimulatedClusters.of(10).seed(seed).seeds(0, 1, 2).start();

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -18,12 +19,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Faults under which every member stays alive and every call succeeds. */
-class SilentFaultsTest {
+class SilentFaultsTest implements OneSeed {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final String LARGE = "x".repeat(3000);
 
     private final SimulatedClusters pool =
-            SimulatedClusters.of(3).seed(1).together().start();
+            SimulatedClusters.of(3).seed(seed()).together().start();
     private final List<SimNode> others = pool.simulation().nodes().subList(0, 2);
     private final List<SimNode> faulty = pool.simulation().nodes().subList(2, 3);
 

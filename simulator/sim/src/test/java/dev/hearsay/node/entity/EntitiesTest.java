@@ -27,9 +27,9 @@ import dev.hearsay.api.message.RequestTimeoutException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.node.entity.AuctionHouse.Lot;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -54,9 +54,9 @@ class EntitiesTest {
         begin(builder, settings -> settings);
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void errorsNameTheEntitiesAndNotTheirPartitions(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded
+    void errorsNameTheEntitiesAndNotTheirPartitions(long seed) {
+        begin(SimulatedClusters.of(1).seed(seed));
         assertEquals(
                 "member 'n0' has no handler for 'other': give one to Entities.Builder.onRequest",
                 failureOf(lots.request("a", RequestType.of("other"), new byte[0]))
@@ -84,9 +84,9 @@ class EntitiesTest {
         return clusters.now().minus(start);
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void requestsOfOneKeyShareOneLoadAndRunInOrder(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded
+    void requestsOfOneKeyShareOneLoadAndRunInOrder(long seed) {
+        begin(SimulatedClusters.of(1).seed(seed));
         house.prices.put("a", 10L);
         List<CompletableFuture<Long>> replies = Stream.of(30L, 20L, 10L)
                 .map(millis -> lots.request("a", RAISE, millis))
@@ -99,9 +99,9 @@ class EntitiesTest {
         assertEquals(0, house.figure(0, "entity_requests_waiting"));
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void nextRequestWaitsForTheHandlersFuture(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded
+    void nextRequestWaitsForTheHandlersFuture(long seed) {
+        begin(SimulatedClusters.of(1).seed(seed));
         CompletableFuture<Long> first = lots.request("a", LATER, "");
         CompletableFuture<Long> second = lots.request("a", READ, "");
         clusters.run(ofSeconds(2));
@@ -110,9 +110,9 @@ class EntitiesTest {
         assertEquals(List.of(7L, 0L), List.of(first.join(), second.join()));
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void keysOfOnePartitionRunSideBySideUpToTheConcurrency(SimulatedClustersBuilder builder) {
-        begin(builder, settings -> settings.concurrency(3));
+    @Seeded
+    void keysOfOnePartitionRunSideBySideUpToTheConcurrency(long seed) {
+        begin(SimulatedClusters.of(1).seed(seed), settings -> settings.concurrency(3));
         PartitionMap map = clusters.cluster(0).partitions().build().map();
         Duration took = awaitAll(keys(100_000)
                 .filter(key -> map.partition(key) == 0)
@@ -121,18 +121,18 @@ class EntitiesTest {
         assertEquals(2, took.toSeconds());
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void handlersThatWaitForOtherKeysDoNotQueueBehindTheConcurrency(SimulatedClustersBuilder builder) {
-        begin(builder, settings -> settings.concurrency(2));
+    @Seeded
+    void handlersThatWaitForOtherKeysDoNotQueueBehindTheConcurrency(long seed) {
+        begin(SimulatedClusters.of(1).seed(seed), settings -> settings.concurrency(2));
         // The target's first request is an ordinary one, which waits for a place.
         Stream<CompletableFuture<Long>> asks = keys(20).map(key -> lots.request(key, ASK, "target"));
         Duration took = awaitAll(Stream.concat(asks, Stream.of("target").map(key -> lots.request(key, RAISE, 1L))));
         assertEquals(0, took.toSeconds());
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void cycleEndsInATimeoutAndBothKeysRecover(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded
+    void cycleEndsInATimeoutAndBothKeysRecover(long seed) {
+        begin(SimulatedClusters.of(1).seed(seed));
         CompletableFuture<Long> one = lots.request("a", ASK, "b");
         CompletableFuture<Long> other = lots.request("b", ASK, "a");
         assertInstanceOf(RequestTimeoutException.class, failureOf(one));
@@ -141,9 +141,9 @@ class EntitiesTest {
         assertEquals(0, lots.request("a", ASK, "b").join());
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void failedLoadFailsTheWaitingRequestsAndTheNextOneLoadsAgain(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded
+    void failedLoadFailsTheWaitingRequestsAndTheNextOneLoadsAgain(long seed) {
+        begin(SimulatedClusters.of(1).seed(seed));
         house.duringLoad = () -> {
             clusters.sleep(ofMillis(100));
             throw new IllegalStateException("connection refused");
@@ -159,9 +159,9 @@ class EntitiesTest {
         assertEquals(List.of("n0 load a", "n0 load a"), house.events);
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void loadersRefusalAnswersOnlyItsOwnRequest(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded
+    void loadersRefusalAnswersOnlyItsOwnRequest(long seed) {
+        begin(SimulatedClusters.of(1).seed(seed));
         house.duringLoad = () -> {
             house.duringLoad = () -> {};
             clusters.sleep(ofMillis(100));
@@ -176,18 +176,18 @@ class EntitiesTest {
         assertEquals(List.of(), house.conditions(0));
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void failedHandlerDropsTheEntityBeforeTheNextRequest(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded
+    void failedHandlerDropsTheEntityBeforeTheNextRequest(long seed) {
+        begin(SimulatedClusters.of(1).seed(seed));
         CompletableFuture<Long> failed = lots.request("a", FAIL, "stale version");
         assertEquals(0, house.read(0, "a"));
         assertTrue(failureOf(failed).getMessage().contains("stale version"));
         assertEquals(List.of("n0 load a", "n0 drop a", "n0 load a"), house.events);
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void refusalAndMalformedPayloadKeepTheEntity(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded
+    void refusalAndMalformedPayloadKeepTheEntity(long seed) {
+        begin(SimulatedClusters.of(1).seed(seed));
         Throwable refused = failureOf(lots.request("a", REFUSE, "bid more"));
         assertEquals(
                 "bid more", assertInstanceOf(RefusedException.class, refused).reason());
@@ -197,9 +197,9 @@ class EntitiesTest {
         assertEquals(List.of("n0 load a"), house.events);
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void idleEntityIsDroppedAndABusyOneStays(SimulatedClustersBuilder builder) {
-        begin(builder, settings -> settings.idleTimeout(ofSeconds(5)));
+    @Seeded
+    void idleEntityIsDroppedAndABusyOneStays(long seed) {
+        begin(SimulatedClusters.of(1).seed(seed), settings -> settings.idleTimeout(ofSeconds(5)));
         house.read(0, "idle");
         for (int i = 0; i < 4; i++) {
             house.read(0, "busy");
@@ -210,9 +210,9 @@ class EntitiesTest {
         assertEquals(0, house.figure(0, "entities_loaded"));
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void busyEntitySeesAnOutsideWriteAfterItsMaxAge(SimulatedClustersBuilder builder) {
-        begin(builder, settings -> settings.maxAge(ofSeconds(5)));
+    @Seeded
+    void busyEntitySeesAnOutsideWriteAfterItsMaxAge(long seed) {
+        begin(SimulatedClusters.of(1).seed(seed), settings -> settings.maxAge(ofSeconds(5)));
         house.read(0, "a");
         house.prices.put("a", 9L);
         clusters.run(ofSeconds(3));
@@ -222,18 +222,18 @@ class EntitiesTest {
         assertEquals(List.of("n0 load a", "n0 drop a", "n0 load a"), house.events);
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void leastRecentlyUsedEntityMakesRoomUnlessItIsRunning(SimulatedClustersBuilder builder) {
-        begin(builder, settings -> settings.maxEntities(3));
+    @Seeded
+    void leastRecentlyUsedEntityMakesRoomUnlessItIsRunning(long seed) {
+        begin(SimulatedClusters.of(1).seed(seed), settings -> settings.maxEntities(3));
         CompletableFuture<Long> running = lots.request("running", RAISE, 1000L);
         Stream.of("a", "b", "a", "c").forEach(key -> house.read(0, key));
         running.join();
         assertEquals(List.of("n0 load running", "n0 load a", "n0 load b", "n0 load c", "n0 drop b"), house.events);
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void requestWhoseCallerHasGivenUpNeverStarts(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded
+    void requestWhoseCallerHasGivenUpNeverStarts(long seed) {
+        begin(SimulatedClusters.of(1).seed(seed));
         CompletableFuture<Long> slow = lots.request("a", RAISE, 500L);
         CompletableFuture<Long> impatient = lots.request("a", RAISE.withTimeout(ofMillis(100)), 0L);
         CompletableFuture<Long> cancelled = lots.request("a", RAISE, 0L);
@@ -244,9 +244,9 @@ class EntitiesTest {
         assertEquals(2, house.figure(0, "entity_requests_shed"));
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void fullQueueRefusesItsOwnKeyOnly(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded
+    void fullQueueRefusesItsOwnKeyOnly(long seed) {
+        begin(SimulatedClusters.of(1).seed(seed));
         CompletableFuture<Long> slow = lots.request("hot", RAISE, 3000L);
         clusters.run(ofMillis(10));
         List<CompletableFuture<Long>> queued =
@@ -261,9 +261,9 @@ class EntitiesTest {
         assertTrue(queued.stream().allMatch(reply -> reply.join() == 1));
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void stuckHandlerKeepsItsKeyUntilItEnds(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded
+    void stuckHandlerKeepsItsKeyUntilItEnds(long seed) {
+        begin(SimulatedClusters.of(1).seed(seed));
         assertInstanceOf(RequestTimeoutException.class, failureOf(lots.request("a", LATER, "")));
         CompletableFuture<Long> next = lots.request("a", READ.withTimeout(ofSeconds(2000)), "");
         clusters.run(ofSeconds(1000));
@@ -276,9 +276,9 @@ class EntitiesTest {
         assertEquals(3, clusters.await(next, ofSeconds(3)));
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void handlerThatNobodyWaitsForIsInterrupted(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded
+    void handlerThatNobodyWaitsForIsInterrupted(long seed) {
+        begin(SimulatedClusters.of(1).seed(seed));
         assertInstanceOf(RequestTimeoutException.class, failureOf(lots.request("a", RAISE, 900_000L)));
         CompletableFuture<Long> next = lots.request("a", READ.withTimeout(ofSeconds(30)), "");
         clusters.run(ofSeconds(19));
@@ -288,16 +288,16 @@ class EntitiesTest {
         assertEquals(List.of("n0 load a", "n0 drop a", "n0 load a"), house.events.subList(0, 3));
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void slowHandlerRunsForAsLongAsItsCallerWaits(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded
+    void slowHandlerRunsForAsLongAsItsCallerWaits(long seed) {
+        begin(SimulatedClusters.of(1).seed(seed));
         assertEquals(
                 1, lots.request("a", RAISE.withTimeout(ofSeconds(100)), 90_000L).join());
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void abandonedLoadsResultIsDroppedAndGetsNoRequest(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded
+    void abandonedLoadsResultIsDroppedAndGetsNoRequest(long seed) {
+        begin(SimulatedClusters.of(1).seed(seed));
         house.duringLoad = () -> {
             house.duringLoad = () -> {};
             // Like a socket's read, join ignores the interrupt.
@@ -311,9 +311,9 @@ class EntitiesTest {
         assertEquals(List.of("n0 load a", "n0 load clock", "n0 load a", "n0 drop a"), house.events);
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void requestsOutlastAnExecutorThatRejectsTasks(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded
+    void requestsOutlastAnExecutorThatRejectsTasks(long seed) {
+        begin(SimulatedClusters.of(1).seed(seed));
         CompletableFuture<Long> first = lots.request("a", LATER, "");
         CompletableFuture<Long> second = lots.request("a", READ, "");
         clusters.run(ofMillis(100)).rejectTasks(0, true);
@@ -322,9 +322,9 @@ class EntitiesTest {
         assertEquals(List.of(1L, 0L), List.of(first.join(), second.join()));
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void wrongValuesAreRefusedAtOnce(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded
+    void wrongValuesAreRefusedAtOnce(long seed) {
+        begin(SimulatedClusters.of(1).seed(seed));
         Cluster cluster = clusters.cluster(0);
         assertEquals(0, house.read(0, "k".repeat(Entities.MAX_KEY_BYTES)));
         assertEquals(

@@ -17,16 +17,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.entity.Entities;
 import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.partition.PartitionMap;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Entities whose keys move, or have a second owner. */
 @Tag("slow")
@@ -40,9 +38,9 @@ class EntityMovesTest {
         clusters = house.clusters;
     }
 
-    @SimulatedTest(nodes = 3, seeds = 2)
-    void rollingDeployLosesNoUpdateAndFailsNoRequest(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded(2)
+    void rollingDeployLosesNoUpdateAndFailsNoRequest(long seed) {
+        begin(SimulatedClusters.of(3).seed(seed));
         List<CompletableFuture<Long>> replies = new ArrayList<>();
         for (int node = 1; node < 3; node++) {
             CompletableFuture<Boolean> exit = clusters.terminate(node);
@@ -63,8 +61,7 @@ class EntityMovesTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @Seeded(2)
     void nextOwnerLoadsOnlyAfterAWriteThatOutlastsItsCaller(long seed) {
         house = new AuctionHouse(SimulatedClusters.of(2).seed(seed));
         try (SimulatedClusters pair = house.clusters) {
@@ -84,9 +81,9 @@ class EntityMovesTest {
         }
     }
 
-    @SimulatedTest(nodes = 4, seeds = 2)
-    void onlyMembersThatHaveBuiltTheTypeOwnItsKeys(SimulatedClustersBuilder builder) {
-        house = new AuctionHouse(builder);
+    @Seeded(2)
+    void onlyMembersThatHaveBuiltTheTypeOwnItsKeys(long seed) {
+        house = new AuctionHouse(SimulatedClusters.of(4).seed(seed));
         clusters = house.clusters;
         Entities<?> sender = clusters.cluster(0).entities("lot");
         CompletableFuture<Long> early = sender.request("lot-0", RAISE, 0L);
@@ -101,9 +98,9 @@ class EntityMovesTest {
         return house.events.stream().filter(event -> event.endsWith(key)).toList();
     }
 
-    @SimulatedTest(nodes = 2, seeds = 2)
-    void closeWaitsForASlowLoadAndShedsWhatIsStillQueued(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded(2)
+    void closeWaitsForASlowLoadAndShedsWhatIsStillQueued(long seed) {
+        begin(SimulatedClusters.of(2).seed(seed));
         String key = house.keyOf(1);
         house.duringLoad = () -> {
             house.duringLoad = () -> {};
@@ -122,9 +119,9 @@ class EntityMovesTest {
         assertEquals(0, house.figure(1, "entities_loaded"));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 2)
-    void nextOwnerWaitsForAStuckHandlerHoweverLong(SimulatedClustersBuilder builder) {
-        house = new AuctionHouse(builder);
+    @Seeded(2)
+    void nextOwnerWaitsForAStuckHandlerHoweverLong(long seed) {
+        house = new AuctionHouse(SimulatedClusters.of(2).seed(seed));
         clusters = house.clusters;
         house.start(0, settings -> settings);
         clusters.run(ofSeconds(2));
@@ -141,9 +138,9 @@ class EntityMovesTest {
         keys(8).forEach(key -> assertEquals(3, house.read(1, key)));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 2)
-    void shutdownInterruptsASlowHandlerBeforeItsKeyMoves(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded(2)
+    void shutdownInterruptsASlowHandlerBeforeItsKeyMoves(long seed) {
+        begin(SimulatedClusters.of(2).seed(seed));
         String key = house.keyOf(1);
         var _ = house.on(0).request(key, RAISE.withTimeout(ofSeconds(100)), 90_000L);
         clusters.run(ofMillis(100));
@@ -154,9 +151,9 @@ class EntityMovesTest {
         assertEquals(List.of("n1 load " + key, "n1 drop " + key, "n0 load " + key), house.events);
     }
 
-    @SimulatedTest(nodes = 2, seeds = 2)
-    void stuckHandlerDoesNotKeepItsMemberFromStopping(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded(2)
+    void stuckHandlerDoesNotKeepItsMemberFromStopping(long seed) {
+        begin(SimulatedClusters.of(2).seed(seed));
         String key = house.keyOf(1);
         var _ = house.on(0).request(key, LATER.withTimeout(ofSeconds(100)), "");
         clusters.run(ofMillis(100));
@@ -166,9 +163,9 @@ class EntityMovesTest {
         assertTrue(house.events.contains("n1 drop " + key));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 2)
-    void ownerReloadsAfterAPause(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded(2)
+    void ownerReloadsAfterAPause(long seed) {
+        begin(SimulatedClusters.of(3).seed(seed));
         keys(20).forEach(key -> house.read(0, key));
         clusters.pause(2).run(ofSeconds(40));
         keys(20).forEach(key -> house.on(0).request(key, RAISE, 0L).join());
@@ -176,9 +173,9 @@ class EntityMovesTest {
         keys(20).forEach(key -> assertEquals(1, house.read(2, key)));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 2)
-    void bothSidesReloadAfterASplit(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded(2)
+    void bothSidesReloadAfterASplit(long seed) {
+        begin(SimulatedClusters.of(3).seed(seed));
         clusters.isolate(2).run(ofSeconds(60));
         keys(20).forEach(key -> assertEquals(0, house.read(0, key) + house.read(2, key)));
         keys(20).forEach(key -> house.prices.put(key, 4L));
@@ -186,9 +183,9 @@ class EntityMovesTest {
         keys(20).forEach(key -> assertEquals(4, house.read(1, key)));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 2)
-    void isolatedOwnerReloadsEvenIfItReturnsToNoOtherOwner(SimulatedClustersBuilder builder) {
-        house = new AuctionHouse(builder);
+    @Seeded(2)
+    void isolatedOwnerReloadsEvenIfItReturnsToNoOtherOwner(long seed) {
+        house = new AuctionHouse(SimulatedClusters.of(3).seed(seed));
         clusters = house.clusters;
         house.start(1, settings -> settings);
         house.start(2, settings -> settings);
@@ -203,9 +200,9 @@ class EntityMovesTest {
         assertEquals(1, house.read(2, key));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1)
-    void handlerThatHangsInAShutdownIsNoLossOfData(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded
+    void handlerThatHangsInAShutdownIsNoLossOfData(long seed) {
+        begin(SimulatedClusters.of(2).seed(seed));
         var _ = house.on(0).request(house.keyOf(1), AuctionHouse.LATER, "");
         clusters.run(ofSeconds(1));
 
@@ -213,9 +210,9 @@ class EntityMovesTest {
                 clusters.await(clusters.cluster(1).shutdown(), ofSeconds(30)).lostData());
     }
 
-    @SimulatedTest(nodes = 3, seeds = 3)
-    void handlersThatWaitForOtherKeysSurviveAShutdown(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded(3)
+    void handlersThatWaitForOtherKeysSurviveAShutdown(long seed) {
+        begin(SimulatedClusters.of(3).seed(seed));
         List<CompletableFuture<Long>> replies = new ArrayList<>();
         CompletableFuture<Boolean> exit = clusters.terminate(2);
         for (int round = 0; !exit.isDone(); round++) {
@@ -227,9 +224,9 @@ class EntityMovesTest {
         replies.forEach(CompletableFuture::join);
     }
 
-    @SimulatedTest(nodes = 2, seeds = 2)
-    void handlerMayWaitForAKeyOfItsOwnPartitionDuringAMove(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded(2)
+    void handlerMayWaitForAKeyOfItsOwnPartitionDuringAMove(long seed) {
+        begin(SimulatedClusters.of(2).seed(seed));
         String key = house.keyOf(1);
         PartitionMap map = clusters.cluster(0).partitions().build().map();
         String neighbor = keys(100_000)
@@ -243,9 +240,9 @@ class EntityMovesTest {
         assertEquals(0, clusters.await(reply, ofSeconds(7)));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 2)
-    void typeThatIsBuiltAgainWaitsForItsFormerHandlers(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded(2)
+    void typeThatIsBuiltAgainWaitsForItsFormerHandlers(long seed) {
+        begin(SimulatedClusters.of(2).seed(seed));
         String key = house.keyOf(1);
         CompletableFuture<Long> slow = house.on(0).request(key, RAISE, 2000L);
         clusters.run(ofMillis(100));

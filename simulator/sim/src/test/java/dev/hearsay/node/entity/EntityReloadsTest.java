@@ -16,8 +16,9 @@ import dev.hearsay.api.entity.StaleEntityException;
 import dev.hearsay.api.message.HandlerFailedException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.node.entity.AuctionHouse.Lot;
+import dev.hearsay.seeds.Seeded;
+import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -65,9 +66,9 @@ class EntityReloadsTest {
                 List.of(kinds).stream().map(kind -> "n1 " + kind + " " + key).toList(), house.events);
     }
 
-    @SimulatedTest(nodes = 2, seeds = 2)
-    void dropFreesTheEntityAtItsOwnerAndLoadsNothing(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded(2)
+    void dropFreesTheEntityAtItsOwnerAndLoadsNothing(long seed) {
+        begin(SimulatedClusters.of(2).seed(seed));
         lots.drop(key).join();
         assertEquals(0, house.read(0, key));
         house.prices.put(key, 7L);
@@ -76,9 +77,9 @@ class EntityReloadsTest {
         assertEquals(7, house.read(0, key));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 2)
-    void dropOutdatesALoadThatIsUnderWay(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded(2)
+    void dropOutdatesALoadThatIsUnderWay(long seed) {
+        begin(SimulatedClusters.of(2).seed(seed));
         house.duringLoad = () -> house.clusters.sleep(ofSeconds(1));
         CompletableFuture<Long> earlier = lots.request(key, READ, "");
         house.clusters.run(ofMillis(200));
@@ -88,17 +89,17 @@ class EntityReloadsTest {
         assertEquals(0, earlier.join());
     }
 
-    @SimulatedTest(nodes = 2, seeds = 2)
-    void handlerDropsItsOwnKey(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded(2)
+    void handlerDropsItsOwnKey(long seed) {
+        begin(SimulatedClusters.of(2).seed(seed));
         lots.request(key, DROP_OWN, "").join();
         house.read(0, key);
         assertEvents("load", "drop", "load");
     }
 
-    @SimulatedTest(nodes = 2, seeds = 2)
-    void staleHandlerRunsAgainOnANewEntityBeforeLaterRequests(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded(2)
+    void staleHandlerRunsAgainOnANewEntityBeforeLaterRequests(long seed) {
+        begin(SimulatedClusters.of(2).seed(seed));
         house.read(0, key);
         house.prices.put(key, 7L);
         CompletableFuture<Long> first = lots.request(key, CHECKED, 100L);
@@ -109,9 +110,9 @@ class EntityReloadsTest {
         assertEquals(0, house.figure(1, "entity_requests_waiting"));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 2)
-    void secondStaleEntityFailsTheRequest(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded(2)
+    void secondStaleEntityFailsTheRequest(long seed) {
+        begin(SimulatedClusters.of(2).seed(seed));
         Throwable failure = assertThrows(CompletionException.class, lots.request(key, ALWAYS_STALE, "")::join)
                 .getCause();
         assertInstanceOf(HandlerFailedException.class, failure);
@@ -120,9 +121,9 @@ class EntityReloadsTest {
         assertEquals(1, house.figure(1, "requests_in_failed"));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 2)
-    void staleHandlerIsRepeatedWhileItsKeyMoves(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded(2)
+    void staleHandlerIsRepeatedWhileItsKeyMoves(long seed) {
+        begin(SimulatedClusters.of(2).seed(seed));
         house.read(0, key);
         house.prices.put(key, 7L);
         CompletableFuture<Long> reply = lots.request(key, CHECKED, 1000L);
@@ -132,9 +133,9 @@ class EntityReloadsTest {
         assertEquals(8, house.read(0, key));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 2)
-    void staleHandlerIsNotRepeatedForACallerThatHasGivenUp(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded(2)
+    void staleHandlerIsNotRepeatedForACallerThatHasGivenUp(long seed) {
+        begin(SimulatedClusters.of(2).seed(seed));
         house.read(0, key);
         house.prices.put(key, 7L);
         var _ = lots.request(key, CHECKED.withTimeout(ofSeconds(1)), 2000L);

@@ -10,9 +10,9 @@ import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.api.partition.PartitionSettings;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.node.partition.Shards;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
-import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An unready member owns no entities while a ready owner exists. */
-class UnreadyOwnersTest {
+class UnreadyOwnersTest implements OneSeed {
     private static final List<String> KEYS = AuctionHouse.keys(40).toList();
 
     private static void acceptTraffic(AuctionHouse house, int node, boolean accepts) {
@@ -42,8 +42,7 @@ class UnreadyOwnersTest {
         return KEYS.stream().map(house.on(node)::owner).collect(Collectors.toSet());
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @Seeded(3)
     void unreadyMemberOwnsNothingUntilItIsReadyAgain(long seed) {
         AuctionHouse house = new AuctionHouse(SimulatedClusters.of(3).seed(seed)).startAll();
         assertEquals(Set.of("n0", "n1", "n2"), owners(house, 0, Duration.ZERO));
@@ -58,8 +57,7 @@ class UnreadyOwnersTest {
         assertEquals(Set.of("n0", "n1", "n2"), owners(house, 0, ofSeconds(1)));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @Seeded(3)
     void keysStayServedIfAllAreUnready(long seed) {
         AuctionHouse house = new AuctionHouse(SimulatedClusters.of(3).seed(seed)).startAll();
 
@@ -72,9 +70,9 @@ class UnreadyOwnersTest {
         assertEquals(Set.of("n1"), owners(house, 0, ofSeconds(2)));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 3)
-    void unreadyMemberTakesOverWhenTheLastReadyOneLeaves(SimulatedClustersBuilder builder) {
-        AuctionHouse house = new AuctionHouse(builder).startAll();
+    @Seeded(3)
+    void unreadyMemberTakesOverWhenTheLastReadyOneLeaves(long seed) {
+        AuctionHouse house = new AuctionHouse(SimulatedClusters.of(2).seed(seed)).startAll();
         acceptTraffic(house, 1, false);
         assertEquals(Set.of("n0"), owners(house, 1, ofSeconds(1)));
         var slow = house.on(1).request(KEYS.get(0), AuctionHouse.RAISE, 3_000L);
@@ -88,9 +86,9 @@ class UnreadyOwnersTest {
         assertEquals(Set.of("n1"), owners(house, 1, ofSeconds(1)));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 3)
-    void unreadyMemberTakesOverWhenTheLastReadyOneCrashes(SimulatedClustersBuilder builder) {
-        AuctionHouse house = new AuctionHouse(builder).startAll();
+    @Seeded(3)
+    void unreadyMemberTakesOverWhenTheLastReadyOneCrashes(long seed) {
+        AuctionHouse house = new AuctionHouse(SimulatedClusters.of(2).seed(seed)).startAll();
         acceptTraffic(house, 1, false);
         assertEquals(Set.of("n0"), owners(house, 1, ofSeconds(1)));
 
@@ -99,10 +97,10 @@ class UnreadyOwnersTest {
         assertEquals(Set.of("n1"), owners(house, 1, ofSeconds(30)));
     }
 
-    @SimulatedTest(nodes = 4, seeds = 5)
-    void flappingLosesNoUpdateAndFailsNoRequest(SimulatedClustersBuilder builder) {
-        AuctionHouse house = new AuctionHouse(builder).startAll();
-        Random random = new Random(house.clusters.seed());
+    @Seeded(5)
+    void flappingLosesNoUpdateAndFailsNoRequest(long seed) {
+        AuctionHouse house = new AuctionHouse(SimulatedClusters.of(4).seed(seed)).startAll();
+        Random random = new Random(seed);
         List<CompletableFuture<Long>> replies = new ArrayList<>();
 
         for (int step = 0; step < 400; step++) {
@@ -118,9 +116,9 @@ class UnreadyOwnersTest {
                 400, house.prices.values().stream().mapToLong(price -> price).sum());
     }
 
-    @SimulatedTest(nodes = 4, seeds = 3)
-    void unreadyMemberStopsServingAtOnceWhileSlowHandlersDelayTheMove(SimulatedClustersBuilder builder) {
-        AuctionHouse house = new AuctionHouse(builder).startAll();
+    @Seeded(3)
+    void unreadyMemberStopsServingAtOnceWhileSlowHandlersDelayTheMove(long seed) {
+        AuctionHouse house = new AuctionHouse(SimulatedClusters.of(4).seed(seed)).startAll();
         PartitionMap map = PartitionMap.of(List.of(), PartitionSettings.DEFAULT.withCount(1024));
         Map<Boolean, List<String>> isIdle = AuctionHouse.keys(2000)
                 .filter(key -> house.on(0).owner(key).equals("n3"))
@@ -169,7 +167,7 @@ class UnreadyOwnersTest {
     @ParameterizedTest
     @EnumSource
     void ownerThatLosesItsDatabaseFailsOnlyTheHandlersThatHaveStarted(First first) {
-        AuctionHouse house = new AuctionHouse(SimulatedClusters.of(3).seed(1)).startAll();
+        AuctionHouse house = new AuctionHouse(SimulatedClusters.of(3).seed(seed())).startAll();
         checkWhenAsked(house, 2, ofMillis(5));
         List<String> keys = keysOf(house, "n2");
         keys.subList(first == First.HANDLER ? 0 : 1, 4).forEach(key -> house.read(0, key));
@@ -194,7 +192,7 @@ class UnreadyOwnersTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void failedLoadFailsItsRequestIfNoOwnerIsBetter(boolean ready) {
-        AuctionHouse house = new AuctionHouse(SimulatedClusters.of(2).seed(1)).startAll();
+        AuctionHouse house = new AuctionHouse(SimulatedClusters.of(2).seed(seed())).startAll();
         checkWhenAsked(house, 1, ofMillis(5));
         acceptTraffic(house, 0, ready);
         house.clusters.run(ofSeconds(1));
@@ -216,7 +214,7 @@ class UnreadyOwnersTest {
     @ParameterizedTest
     @CsvSource({"5, 10", "500, 2"})
     void handlersThatKeepFailingCauseFewChecksAndRefusalsNone(long checkMillis, int expected) {
-        AuctionHouse house = new AuctionHouse(SimulatedClusters.of(1).seed(1)).startAll();
+        AuctionHouse house = new AuctionHouse(SimulatedClusters.of(1).seed(seed())).startAll();
         AtomicInteger checks = checkWhenAsked(house, 0, ofMillis(checkMillis));
 
         for (var type : List.of(AuctionHouse.REFUSE, AuctionHouse.FAIL)) {
@@ -230,9 +228,9 @@ class UnreadyOwnersTest {
         assertTrue(checks.get() > 1 && checks.get() <= expected, checks + " checks");
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1)
-    void partitionsStayAtAnUnreadyMember(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(2, Partitions.Builder::amongHolders);
+    @Seeded
+    void partitionsStayAtAnUnreadyMember(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(2).seed(seed)).begin(2, Partitions.Builder::amongHolders);
 
         shards.clusters.cluster(1).lifecycle().acceptTraffic(false);
         shards.clusters.run(ofSeconds(5));

@@ -19,6 +19,7 @@ import dev.hearsay.api.StateType;
 import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.api.lease.Cooldowns;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -40,8 +41,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A member that lacks its cluster's data denies nothing. */
-class EarlyReadsTest {
-    private final SimulatedClusters clusters = SimulatedClusters.of(2).seed(1).start();
+class EarlyReadsTest implements OneSeed {
+    private final SimulatedClusters clusters =
+            SimulatedClusters.of(2).seed(seed()).start();
     private final Cluster newcomer = clusters.cluster(1);
 
     interface Read {

@@ -13,6 +13,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.State;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +27,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The timeout of a write or a publish begins when the member has found its cluster. */
-class EarlyWritesTest {
-    private final SimulatedClusters clusters = SimulatedClusters.of(3).seed(1).start();
+class EarlyWritesTest implements OneSeed {
+    private final SimulatedClusters clusters =
+            SimulatedClusters.of(3).seed(seed()).start();
     private final Cluster elder = clusters.cluster(0);
     private final Cluster newcomer = clusters.cluster(1);
     private final List<String> heard = new ArrayList<>();

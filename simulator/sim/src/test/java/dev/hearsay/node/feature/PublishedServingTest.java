@@ -15,9 +15,8 @@ import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
-import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The one answer to "can this member take work?", and what follows it. */
 class PublishedServingTest {
@@ -85,9 +83,9 @@ class PublishedServingTest {
         }
     }
 
-    @SimulatedTest(nodes = 3, seeds = 5)
-    void newcomerServesOnlyOnceItIsReady(SimulatedClustersBuilder builder) {
-        try (var clusters = builder.seeds(0, 1).start()) {
+    @Seeded(5)
+    void newcomerServesOnlyOnceItIsReady(long seed) {
+        try (var clusters = SimulatedClusters.of(3).seed(seed).seeds(0, 1).start()) {
             clusters.run(ofSeconds(20)).await(clusters.terminate(2), ofSeconds(30));
             clusters.run(ofSeconds(5));
             List<String> heard = new ArrayList<>();
@@ -104,8 +102,10 @@ class PublishedServingTest {
         }
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1, together = true)
-    void changeOfTagsKeepsTheFactAndEachChangeIsOneEvent(SimulatedClusters clusters) {
+    @Seeded
+    void changeOfTagsKeepsTheFactAndEachChangeIsOneEvent(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(2).seed(seed).together().start();
         List<MemberEvent> heard = new ArrayList<>();
         clusters.cluster(0).listen(heard::add);
         Cluster member = clusters.cluster(1);
@@ -121,8 +121,10 @@ class PublishedServingTest {
                 heard.stream().map(event -> event.member().serving()).toList());
     }
 
-    @SimulatedTest(nodes = 3, seeds = 5, together = true)
-    void servicesFollowItButPartitionsAmongAServiceDoNot(SimulatedClusters clusters) {
+    @Seeded(5)
+    void servicesFollowItButPartitionsAmongAServiceDoNot(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(3).seed(seed).together().start();
         register(clusters);
         Partitions ring =
                 clusters.cluster(0).partitions().amongService("ingest").build();
@@ -168,8 +170,7 @@ class PublishedServingTest {
         member.onRequest("work", request -> new byte[0]);
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @Seeded(5)
     void leavingOwnerRefusesNoRoutedRequest(long seed) {
         try (var clusters =
                 SimulatedClusters.of(4).seed(seed).loss(0.02).together().start()) {
@@ -189,9 +190,9 @@ class PublishedServingTest {
         }
     }
 
-    @SimulatedTest(nodes = 4, seeds = 5)
-    void startingOwnerGetsRequestsOnlyOnceItAcceptsThem(SimulatedClustersBuilder builder) {
-        try (var clusters = builder.seeds(0, 1).start()) {
+    @Seeded(5)
+    void startingOwnerGetsRequestsOnlyOnceItAcceptsThem(long seed) {
+        try (var clusters = SimulatedClusters.of(4).seed(seed).seeds(0, 1).start()) {
             clusters.run(ofSeconds(20)).clusters().forEach(PublishedServingTest::serve);
             Partitions ring = clusters.cluster(0).partitions().amongServing().build();
 
@@ -210,9 +211,11 @@ class PublishedServingTest {
         }
     }
 
-    @SimulatedTest(nodes = 3, seeds = 1)
-    void mapKeepsAllIfNoneOfItsOwnMembersServes(SimulatedClustersBuilder builder) {
-        try (var clusters = builder.tags(i -> Map.of("role", i == 0 ? "caller" : "ingest"))
+    @Seeded
+    void mapKeepsAllIfNoneOfItsOwnMembersServes(long seed) {
+        try (var clusters = SimulatedClusters.of(3)
+                .seed(seed)
+                .tags(i -> Map.of("role", i == 0 ? "caller" : "ingest"))
                 .together()
                 .start()) {
             Partitions ring = clusters.cluster(0)
@@ -231,8 +234,9 @@ class PublishedServingTest {
         }
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void mapWithDataCannotFollowIt(SimulatedClusters clusters) {
+    @Seeded
+    void mapWithDataCannotFollowIt(long seed) {
+        SimulatedClusters clusters = SimulatedClusters.of(1).seed(seed).start();
         for (Partitions.Builder withData : List.of(
                 clusters.cluster(0).partitions().replicas(3).noLoadLimit(),
                 clusters.cluster(0).partitions().onAcquireWithoutData(partition -> {}))) {

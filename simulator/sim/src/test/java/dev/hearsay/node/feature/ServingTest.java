@@ -15,9 +15,9 @@ import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.node.partition.Shards;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
-import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,10 +33,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a member does for its cluster while a framework is still building its application. */
-class ServingTest {
+class ServingTest implements OneSeed {
     private static final RequestType<String, String> WHO = RequestType.of("who", Codec.TEXT, Codec.TEXT);
     private static final Duration SLOW_BEAN = ofSeconds(15);
 
@@ -102,12 +101,11 @@ class ServingTest {
         return servers;
     }
 
-    private static SimulatedClusters together(int nodes) {
-        return SimulatedClusters.of(nodes).seed(1).together().start();
+    private SimulatedClusters together(int nodes) {
+        return SimulatedClusters.of(nodes).seed(seed()).together().start();
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @Seeded(3)
     void startingMemberLeavesAllKeysToTheFinishedOne(long seed) {
         try (SimulatedClusters clusters = SimulatedClusters.of(6).seed(seed).start()) {
             for (Keyed kind : Keyed.values()) {
@@ -212,7 +210,7 @@ class ServingTest {
     @ParameterizedTest
     @CsvSource({"1,false", "1,true", "2,false", "2,true"})
     void loadedGetsItsShareAtTheFirstGate(int nodes, boolean asksBefore) {
-        Shards shards = new Shards(SimulatedClusters.of(nodes).seed(1).together());
+        Shards shards = new Shards(SimulatedClusters.of(nodes).seed(seed()).together());
         try (SimulatedClusters clusters = shards.clusters) {
             IntStream.range(1, nodes).forEach(shards::start);
             Gates start = beginStart(clusters.cluster(0));
@@ -281,9 +279,10 @@ class ServingTest {
         }
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1)
-    void builderMayCallAnotherApplication(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.together().start();
+    @Seeded
+    void builderMayCallAnotherApplication(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(2).seed(seed).together().start();
         Cluster member = clusters.cluster(0);
         Cluster other = clusters.cluster(1);
         host(other, Keyed.ENTITIES, "bid");
@@ -295,9 +294,9 @@ class ServingTest {
         assertEquals("n1", clusters.await(member.request("n1", WHO, ""), ofSeconds(1)));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 5)
-    void lastHolderKeepsItsDataForABuiltMember(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder.together());
+    @Seeded(5)
+    void lastHolderKeepsItsDataForABuiltMember(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(2).seed(seed).together());
         Gates start = beginStart(shards.clusters.cluster(1));
         shards.start(1);
         shards.start(0);
@@ -312,9 +311,9 @@ class ServingTest {
         shards.assertSettlesWithoutFaults(ofSeconds(5));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 5)
-    void lastHolderKeepsItsDataForAStartingMember(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder.together());
+    @Seeded(5)
+    void lastHolderKeepsItsDataForAStartingMember(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(2).seed(seed).together());
         Gates start = beginStart(shards.clusters.cluster(1));
         shards.start(1);
         shards.start(0);
@@ -330,9 +329,10 @@ class ServingTest {
         shards.assertSettlesWithoutFaults(ofSeconds(5));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 3)
-    void callsByNameWaitInOrderForTheFirstGate(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.together().start();
+    @Seeded(3)
+    void callsByNameWaitInOrderForTheFirstGate(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(3).seed(seed).together().start();
         Gates start = beginStart(clusters.cluster(0));
         beginStart(clusters.cluster(1));
         List<String> handled = new ArrayList<>();
@@ -356,9 +356,10 @@ class ServingTest {
         assertEquals(List.of("message 0", "message 1", "message 2"), handled);
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1)
-    void failedStartRefusesItsWaitingCallsAndStopsAtOnce(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.together().start();
+    @Seeded
+    void failedStartRefusesItsWaitingCallsAndStopsAtOnce(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(2).seed(seed).together().start();
         Cluster starting = clusters.cluster(0);
         beginStart(starting);
         starting.onRequest(WHO, request -> run(starting));

@@ -9,20 +9,21 @@ import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ContestedNameTest {
+class ContestedNameTest implements OneSeed {
     private static final RequestType<String, String> WHO = RequestType.of("who", Codec.TEXT, Codec.TEXT);
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void duplicateThatHasEndedDoesNotInheritTheName(boolean holderLeaves) {
         SimulatedClusters pool =
-                SimulatedClusters.of(5).seed(1).seeds(0, 2).start().run(ofSeconds(70));
+                SimulatedClusters.of(5).seed(seed()).seeds(0, 2).start().run(ofSeconds(70));
         pool.await(pool.terminate(4), ofSeconds(40));
         var own = pool.cluster(1).self().address();
         pool.run(ofSeconds(5)).restartAs(4, 1).seeds(Seeds.of("n2"));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.JoinResult;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.List;
@@ -13,11 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class JoinedTest {
+class JoinedTest implements OneSeed {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private final SimulatedClusters clusters =
-            SimulatedClusters.of(2).seed(1).seeds(0).start();
+            SimulatedClusters.of(2).seed(seed()).seeds(0).start();
 
     @Test
     void aNodeThatIsItsOnlySeedWaitsForNobody() {

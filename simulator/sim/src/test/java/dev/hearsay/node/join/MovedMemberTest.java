@@ -4,10 +4,9 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
-import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -21,9 +20,9 @@ class MovedMemberTest {
 
     private SimulatedClusters clusters;
 
-    @SimulatedTest(nodes = 3, seeds = 5)
-    void lateReplyOfAMovedSeedDoesNotBringItsOldAddressBack(SimulatedClustersBuilder builder) {
-        clusters = builder.start().run(ofSeconds(5));
+    @Seeded(5)
+    void lateReplyOfAMovedSeedDoesNotBringItsOldAddressBack(long seed) {
+        clusters = SimulatedClusters.of(3).seed(seed).start().run(ofSeconds(5));
         clusters.network(Network.fixed(ofMillis(500)));
         var late = clusters.cluster(OBSERVER).join("n1");
         clusters.await(() -> clusters.cluster(MOVES).members().size() == 2, PATIENCE);
@@ -37,9 +36,9 @@ class MovedMemberTest {
         assertTrue(listsPresentAddress(OBSERVER));
     }
 
-    @SimulatedTest(nodes = 8, seeds = 6)
-    void memberThatWasCutOffAcceptsASuccessorWithoutConfirmations(SimulatedClustersBuilder builder) {
-        clusters = builder.seeds(0).start().run(ofSeconds(70));
+    @Seeded(6)
+    void memberThatWasCutOffAcceptsASuccessorWithoutConfirmations(long seed) {
+        clusters = SimulatedClusters.of(8).seed(seed).seeds(0).start().run(ofSeconds(70));
         clusters.isolate(OBSERVER).crash(MOVES).restartElsewhere(MOVES);
         clusters.run(ofSeconds(10)).heal();
 
@@ -48,9 +47,9 @@ class MovedMemberTest {
         clusters.await(() -> IntStream.range(0, 8).allMatch(this::listsPresentAddress), ofSeconds(15));
     }
 
-    @SimulatedTest(nodes = 4, seeds = 5)
-    void holderThatHasAnsweredKeepsItsNameAtAMemberThatIsCutOff(SimulatedClustersBuilder builder) {
-        clusters = builder.start();
+    @Seeded(5)
+    void holderThatHasAnsweredKeepsItsNameAtAMemberThatIsCutOff(long seed) {
+        clusters = SimulatedClusters.of(4).seed(seed).start();
         clusters.await(clusters.cluster(OBSERVER).join("n0", "n1"), PATIENCE);
         var _ = clusters.run(ofSeconds(70)).crash(3).restartAs(3, MOVES).join("n2");
 
@@ -60,9 +59,9 @@ class MovedMemberTest {
     }
 
     /** The split is long enough for a verdict on the old process, but too short for all verdicts on the other side. */
-    @SimulatedTest(nodes = 16, seeds = 6)
-    void verdictOnTheOldAddressDoesNotOutlastAShortSplit(SimulatedClustersBuilder builder) {
-        clusters = builder.seeds(0).start().run(ofSeconds(70));
+    @Seeded(6)
+    void verdictOnTheOldAddressDoesNotOutlastAShortSplit(long seed) {
+        clusters = SimulatedClusters.of(16).seed(seed).seeds(0).start().run(ofSeconds(70));
         clusters.isolate(12, 13, 14, 15).await(clusters.cluster(MOVES).announceRestart(ofSeconds(60)), PATIENCE);
         clusters.crash(MOVES).restartElsewhere(MOVES);
         clusters.await(() -> listsPresentAddress(0), PATIENCE);

@@ -13,6 +13,8 @@ import dev.hearsay.api.Condition;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,7 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members meet through a table, in virtual time. {@code -Dhearsay.starts=1000} repeats the cold starts that often. */
 class SeedSourcesTest {
-    private static final int STARTS = Integer.getInteger("hearsay.starts", 10);
     private static final Duration OUTAGE = ofMinutes(10);
 
     private final List<String> rows = new ArrayList<>();
@@ -56,12 +57,14 @@ class SeedSourcesTest {
         }
     };
 
+    @Seeded(10)
     @ParameterizedTest
     @CsvSource({"0, 1, 2", "30, 2, 15"})
-    void tenThatStartAtOnceFormOneClusterWithoutTwoHolders(int deadRows, int meetSeconds, int holdSeconds) {
+    void tenThatStartAtOnceFormOneClusterWithoutTwoHolders(
+            int deadRows, int meetSeconds, int holdSeconds, RandomSeeds seeds) {
         long met = 0;
         long held = 0;
-        for (int seed = 1; seed <= STARTS; seed++) {
+        for (long seed : seeds) {
             pool = SimulatedClusters.of(10 + deadRows).seed(seed).start();
             rows.clear();
             Arrays.fill(holders, 0);

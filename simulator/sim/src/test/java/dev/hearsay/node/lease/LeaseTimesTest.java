@@ -3,20 +3,21 @@ package dev.hearsay.node.lease;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.lease.Lease;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,16 +59,14 @@ class LeaseTimesTest {
         });
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @Seeded(4)
     void leaseMovesWhileItsHolderIsPaused(long seed) {
         start(3, seed);
         contend(0, 1, 2);
         pool.pause(0).await(() -> leases.size() > 1, ofMillis(5500));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @Seeded(4)
     void holderReturnsAfterASplitWithoutAMajority(long seed) {
         start(3, seed);
         contend(0, 1, 2);
@@ -75,8 +74,7 @@ class LeaseTimesTest {
         assertRecovers();
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @Seeded(4)
     void candidatesThatReachOnlyAMinorityDoNotBlockTheOneThatReachesAMajority(long seed) {
         pool = SimulatedClusters.of(5)
                 .seed(seed)
@@ -90,8 +88,7 @@ class LeaseTimesTest {
     }
 
     /** With one voter, a waiting candidate is silent for up to a term, and only then meets the dead connections. */
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @Seeded(4)
     void leaseMovesWhenAFirewallDropsAllConnectionsAndCutsOffTheHolder(long seed) {
         pool = SimulatedClusters.of(3).seed(seed).voters(0).together().start().run(ofSeconds(6));
         contend(1, 2);
@@ -100,8 +97,7 @@ class LeaseTimesTest {
     }
 
     /** The new processes know only each other, and the candidate has not missed the old ones. */
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @Seeded(4)
     void holderReturnsAfterAllVotersHaveRestarted(long seed) {
         start(4, seed);
         contend(3);
@@ -125,24 +121,20 @@ class LeaseTimesTest {
         assertRecovers();
     }
 
-    /** {@code -Dhearsay.leaseSeeds=3000} sweeps, and {@code -Dhearsay.seed=17} runs one. */
-    @Test
-    void holderReturnsAfterRandomFaults() {
-        Long only = Long.getLong("hearsay.seed");
-        LongStream seeds =
-                only == null ? LongStream.rangeClosed(1, Long.getLong("hearsay.leaseSeeds", 40)) : LongStream.of(only);
-        Map<Long, Long> millis = new TreeMap<>();
-        seeds.forEach(seed -> {
+    @Seeded(40)
+    void holderReturnsAfterRandomFaults(RandomSeeds seeds) {
+        List<Long> millis = new ArrayList<>();
+        for (long seed : seeds) {
             runRandomFaults(seed);
-            millis.put(seed, recovery().toMillis());
-        });
-        List<Long> sorted = millis.values().stream().sorted().toList();
+            Duration recovery = recovery();
+            assertTrue(recovery.compareTo(PROMISED) <= 0, () -> "without a holder for " + recovery);
+            millis.add(recovery.toMillis());
+        }
+        List<Long> sorted = millis.stream().sorted().toList();
         System.out.println("milliseconds until a holder, at 50, 90, 99 and 100 %: "
                 + IntStream.of(50, 90, 99, 100)
                         .mapToObj(share -> sorted.get((sorted.size() - 1) * share / 100))
                         .toList());
-        millis.values().removeIf(time -> time <= PROMISED.toMillis());
-        assertEquals(Map.of(), millis, "milliseconds without a holder, by seed");
     }
 
     /** Overlaps up to five faults, and ends them together. In half of the runs, the first holder's machine stays off. */

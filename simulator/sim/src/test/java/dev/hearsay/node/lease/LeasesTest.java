@@ -14,6 +14,9 @@ import dev.hearsay.api.lease.LeaseStatus;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
@@ -29,7 +32,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Leases on whole nodes in virtual time. Machines 0 to 2 vote. */
-class LeasesTest {
+class LeasesTest implements OneSeed {
     private SimulatedClusters pool;
     private Lease held;
 
@@ -54,15 +57,15 @@ class LeasesTest {
     }
 
     /** Returns the longest time that the lease takes to reach one of three waiting members after the fault. */
-    private Duration slowestMove(IntConsumer fault) {
+    private Duration slowestMove(RandomSeeds seeds, IntConsumer fault) {
         Duration slowest = Duration.ZERO;
-        for (int seed = 1; seed <= Integer.getInteger("hearsay.moves", 12); seed++) {
+        for (long seed : seeds) {
             start(5, seed);
             int holder = seed % 2 == 0 ? 0 : 4;
             held = tryHold(holder).orElseThrow();
             CompletableFuture<Object> next =
                     CompletableFuture.anyOf(at(1).hold("job"), at(2).hold("job"), at(3).hold("job"));
-            pool.run(ofMillis(3000 + 337L * seed % 5000));
+            pool.run(ofMillis(3000 + 337 * seed % 5000));
             Duration before = pool.now();
             fault.accept(holder);
             assertTrue(((Lease) pool.await(next, ofSeconds(10))).token() > held.token());
@@ -74,24 +77,24 @@ class LeasesTest {
         return slowest;
     }
 
-    @Test
-    void aLeaseMovesWithinFiveAndAHalfSecondsOfAKill() {
-        assertTrue(slowestMove(node -> pool.crash(node)).toMillis() <= 5500);
+    @Seeded(12)
+    void aLeaseMovesWithinFiveAndAHalfSecondsOfAKill(RandomSeeds seeds) {
+        assertTrue(slowestMove(seeds, node -> pool.crash(node)).toMillis() <= 5500);
     }
 
-    @Test
-    void aLeaseMovesWithinFiveAndAHalfSecondsOfACut() {
-        assertTrue(slowestMove(node -> pool.isolate(node)).toMillis() <= 5500);
+    @Seeded(12)
+    void aLeaseMovesWithinFiveAndAHalfSecondsOfACut(RandomSeeds seeds) {
+        assertTrue(slowestMove(seeds, node -> pool.isolate(node)).toMillis() <= 5500);
     }
 
-    @Test
-    void aLeaseMovesWithinATenthOfASecondOfItsRelease() {
-        assertTrue(slowestMove(node -> held.close()).toMillis() <= 100);
+    @Seeded(12)
+    void aLeaseMovesWithinATenthOfASecondOfItsRelease(RandomSeeds seeds) {
+        assertTrue(slowestMove(seeds, node -> held.close()).toMillis() <= 100);
     }
 
     @Test
     void everyMemberCanAskWhoHoldsIt() {
-        start(4, 1);
+        start(4, seed());
         assertEquals(Optional.empty(), pool.await(at(0).holder("job"), ofMillis(50)));
         Lease lease = tryHold(3).orElseThrow();
         assertEquals(Optional.empty(), tryHold(1));
@@ -104,7 +107,7 @@ class LeasesTest {
 
     @Test
     void theHolderStaysWhileTheVotersRestartInTurn() {
-        start(4, 1);
+        start(4, seed());
         Lease lease = tryHold(3).orElseThrow();
         for (int voter = 0; voter < 6; voter++) {
             pool.crash(voter % 3).run(ofMillis(700L * voter)).restart(voter % 3);
@@ -118,7 +121,7 @@ class LeasesTest {
 
     @Test
     void tokensRiseAcrossARestartOfAll() {
-        start(3, 1);
+        start(3, seed());
         long before = tryHold(0).orElseThrow().token();
         IntStream.range(0, 3).forEach(pool::crash);
         IntStream.range(0, 3).forEach(pool::restart);
@@ -127,7 +130,7 @@ class LeasesTest {
 
     @Test
     void aMinorityGetsNoLeaseAndIsToldWhy() {
-        start(3, 1);
+        start(3, seed());
         pool.isolate(0).run(ofSeconds(60));
         assertEquals(
                 "cannot get 'job': no majority of the voters has agreed within 10 s (n0: agreed; n1: no answer; n2: no answer)",
@@ -142,7 +145,7 @@ class LeasesTest {
 
     @Test
     void votesReachAVoterThatCountsAsFailedAndRequestsStillFailFast() {
-        start(3, 1);
+        start(3, seed());
         pool.isolate(0).isolate(1);
         CompletableFuture<Lease> lease = at(0).hold("job");
         pool.run(Duration.ofMinutes(5));
@@ -160,7 +163,7 @@ class LeasesTest {
 
     @Test
     void aPausedHolderKnowsAtOnceThatItsLeaseHasEnded() {
-        start(4, 1);
+        start(4, seed());
         Lease lease = tryHold(3).orElseThrow();
         pool.pause(3).run(ofMillis(4750));
         assertFalse(lease.isHeld());
@@ -172,7 +175,7 @@ class LeasesTest {
 
     @Test
     void aWallClockThatJumpsEndsTheLeaseButNotThePromisedTime() {
-        start(4, 1);
+        start(4, seed());
         Lease lease = tryHold(3).orElseThrow();
         CompletableFuture<Lease> next = at(0).hold("job");
         pool.run(ofSeconds(1));
@@ -187,7 +190,7 @@ class LeasesTest {
 
     @Test
     void oneVoterWithAWrongClockIsOutvotedAndShown() {
-        start(3, 1);
+        start(3, seed());
         pool.setClock(0, Duration.ofHours(1)).crash(0).restart(0);
         pool.run(ofSeconds(6));
         assertTrue(tryHold(0).isPresent());
@@ -220,7 +223,7 @@ class LeasesTest {
 
     @Test
     void leadRunsTheJobAgainAndAgainUntilItIsClosed() {
-        start(3, 1);
+        start(3, seed());
         List<Long> tokens = new ArrayList<>();
         var leading = at(0).lead("job", lease -> tokens.add(lease.token()));
         pool.run(ofMillis(3500));
@@ -244,7 +247,7 @@ class LeasesTest {
 
     @Test
     void aThousandLeasesAreRenewedAndOneMoreIsRefused() {
-        start(4, 1);
+        start(4, seed());
         List<CompletableFuture<Lease>> all = IntStream.range(0, Leases.MAX_LEASES)
                 .mapToObj(job -> at(3).hold("job/" + job))
                 .toList();

@@ -14,6 +14,7 @@ import dev.hearsay.api.State;
 import dev.hearsay.api.lease.Grant;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
@@ -34,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The holder of a lock reads what earlier holders wrote. Machines 0 to 2 vote. */
 @Tag("slow")
 @SuppressWarnings("FutureReturnValueIgnored") // What the next holder reads is the result.
-class LockedUpdatesTest {
+class LockedUpdatesTest implements OneSeed {
     private static final Duration LIMIT = ofMinutes(2);
     private static final Duration AFTER_RELEASE = ofMillis(100);
     private static final Duration AFTER_CRASH = ofMillis(5500);
@@ -241,7 +242,7 @@ class LockedUpdatesTest {
     /** Starts machine 3, whose fetch from machine 0 takes about half a minute. */
     private CompletableFuture<Void> startBesideLargeState() {
         lock = Lock.CLAIM;
-        pool = SimulatedClusters.of(4).seed(1).state(NO_GOSSIP).start();
+        pool = SimulatedClusters.of(4).seed(seed()).state(NO_GOSSIP).start();
         byte[] row = new byte[50_000];
         new SplittableRandom(1).nextBytes(row);
         for (int key = 0; key < 600; key++) {

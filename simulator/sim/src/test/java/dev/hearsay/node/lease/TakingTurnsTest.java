@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.lease.Grant;
 import dev.hearsay.api.lease.Leases;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -19,13 +21,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The callers of a busy lock. */
-class TakingTurnsTest {
+class TakingTurnsTest implements OneSeed {
     private static final Duration HOLD = ofMillis(2);
 
-    private SimulatedClusters clusters = start(1);
+    private SimulatedClusters clusters = start(seed());
 
     /** The callers in the order of their grants. */
     private final List<Integer> served = new ArrayList<>();
@@ -103,8 +104,7 @@ class TakingTurnsTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @Seeded(2)
     void waitersAreServedInTheOrderOfTheirCallsWhateverTheirClocksSay(long seed) {
         clusters.close();
         clusters = start(seed).setClock(3, Duration.ofHours(-1));
@@ -154,18 +154,17 @@ class TakingTurnsTest {
     }
 
     /** The crowd keeps the lines full, so that offers go to members that are gone or cut off. */
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @Seeded(6)
     void aCrowdedLeaseHasAHolderTenSecondsAfterAFault(long seed) {
         clusters.close();
         clusters = start(seed).network(Network.fixed(ofMillis(20)));
         for (int caller = 0; caller < 20; caller++) {
             take(caller, caller % 5, false, true);
         }
-        clusters.run(ofMillis(1000 + 17 * seed))
+        clusters.run(ofMillis(1000 + 17 * seed % 1000))
                 .loss(0.3)
                 .isolate((int) seed % 5)
-                .run(ofSeconds(seed));
+                .run(ofSeconds(1 + (seed - 1) % 6));
         clusters.loss(0).heal().powerOff((int) (seed + 2) % 5);
         served.clear();
         clusters.run(ofSeconds(10));

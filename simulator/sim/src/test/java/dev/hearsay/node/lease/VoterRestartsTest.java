@@ -3,20 +3,20 @@ package dev.hearsay.node.lease;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.lease.Lease;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A holder keeps its lease while the voters restart one at a time, each as soon as the one before is ready. */
 @Tag("slow")
@@ -27,36 +27,26 @@ class VoterRestartsTest {
     private SimulatedClusters pool;
     private SplittableRandom random;
 
-    /** {@code -Dhearsay.leaseSeeds=2000} sweeps, and {@code -Dhearsay.seed=17} runs one. */
-    @Test
-    void holderKeepsItsLease() {
-        Long only = Long.getLong("hearsay.seed");
-        assertKept(
-                only == null ? LongStream.rangeClosed(1, Long.getLong("hearsay.leaseSeeds", 40)) : LongStream.of(only));
+    @Seeded(40)
+    void holderKeepsItsLease(long seed) {
+        assertKept(seed);
     }
 
     /** With these seeds, a voter returns at a new address while the holder still suspects the old process. */
-    @Test
-    void holderLearnsTheNewAddressOfAVoterInTime() {
-        assertKept(LongStream.of(24, 56, 74, 87, 146));
+    @ParameterizedTest
+    @ValueSource(longs = {24, 56, 74, 87, 146})
+    void holderLearnsTheNewAddressOfAVoterInTime(long seed) {
+        assertKept(seed);
     }
 
     /** With these seeds, the voter that must stand in has a dead connection, and has never answered or did so late. */
-    @Test
-    void holderReconnectsToAVoterJustAfterAFault() {
-        assertKept(LongStream.of(68, 70, 127, 538, 559));
+    @ParameterizedTest
+    @ValueSource(longs = {68, 70, 127, 538, 559})
+    void holderReconnectsToAVoterJustAfterAFault(long seed) {
+        assertKept(seed);
     }
 
-    private void assertKept(LongStream seeds) {
-        assertEquals(
-                "",
-                String.join(
-                        "\n",
-                        seeds.mapToObj(this::run).flatMap(Optional::stream).toList()));
-    }
-
-    /** Returns the story of a run that has lost the lease. */
-    private Optional<String> run(long seed) {
+    private void assertKept(long seed) {
         random = new SplittableRandom(seed);
         story.setLength(0);
         pool = SimulatedClusters.of(random.nextInt(3, 6))
@@ -82,7 +72,7 @@ class VoterRestartsTest {
             }
         }
         pool.run(ofSeconds(5));
-        return lease.isHeld() ? Optional.empty() : Optional.of("seed " + seed + story);
+        assertTrue(lease.isHeld(), () -> "the lease is lost" + story);
     }
 
     private Lease hold(int node) {

@@ -16,6 +16,8 @@ import dev.hearsay.api.entity.Entities;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Latency;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.LinkAccess;
@@ -34,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** n0 and n1 cannot reach each other, but both reach the others. */
-class BrokenLinkTest {
+class BrokenLinkTest implements OneSeed {
     private static final RequestType<String, String> READ = RequestType.of("read", Codec.TEXT, Codec.TEXT);
 
     private SimulatedClusters pool;
@@ -46,7 +48,7 @@ class BrokenLinkTest {
     @ParameterizedTest
     @ValueSource(strings = {"both directions", "one direction", "all but one member", "TCP transport"})
     void everyCapabilityWorksAndBothEndsNameEachOther(String cut) {
-        pool = SimulatedClusters.of(5).seed(3).together().start();
+        pool = SimulatedClusters.of(5).seed(seed()).together().start();
         if (cut.equals("TCP transport")) {
             pool.simulation().tcp().enable(true);
         }
@@ -83,7 +85,7 @@ class BrokenLinkTest {
 
     @Test
     void busyMemberThatHasAcceptedTheDialGetsNoTunnels() {
-        start(5, 1);
+        start(5, seed());
         pool.pause(1);
         CompletableFuture<?> call = echo(0, 1, 1);
 
@@ -93,8 +95,7 @@ class BrokenLinkTest {
         assertEquals(1, figure(0, "links_opened"));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @Seeded(3)
     void busyLinkReturnsToTheDirectPathWithoutLossOrReordering(long seed) {
         relayedLink(3, seed);
         underTraffic(() -> pool.heal().run(ofSeconds(5)));
@@ -104,8 +105,7 @@ class BrokenLinkTest {
         assertEquals(relayed, figure(2, "link_bytes_relayed"));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @Seeded(3)
     void busyLinkMovesToAnotherRelayWhenItsRelayStops(long seed) {
         int relay = relayedLink(4, seed);
         underTraffic(() -> pool.await(pool.terminate(relay), ofSeconds(30)));
@@ -114,7 +114,7 @@ class BrokenLinkTest {
 
     @Test
     void overloadedMemberAsksFewRelaysAtATimeAndFindsOneForEachMember() {
-        start(30, 1);
+        start(30, seed());
         IntStream.range(1, 7).forEach(member -> pool.cutLink(0, member));
         pool.network(Network.lan().withLatency(Latency.uniform(ofMillis(20), ofMillis(30))));
         for (int second = 0; second < 15; second++) {
@@ -134,13 +134,13 @@ class BrokenLinkTest {
 
     @Test
     void soleRelayStopsAllTheSame() {
-        relayedLink(3, 1);
+        relayedLink(3, seed());
         pool.await(pool.cluster(2).leave(), ofSeconds(5));
     }
 
     @Test
     void crashBehindTheRelayFailsOpenCallsAtOnce() {
-        relayedLink(3, 1);
+        relayedLink(3, seed());
         CompletableFuture<?> open = unansweredCall();
         pool.crash(1);
         assertTrue(failure(open, ofMillis(50)).sent());
@@ -148,7 +148,7 @@ class BrokenLinkTest {
 
     @Test
     void crashOfTheRelayFailsOpenCallsAndTheNextOnesTakeAnother() {
-        int relay = relayedLink(4, 1);
+        int relay = relayedLink(4, seed());
         CompletableFuture<?> open = unansweredCall();
         pool.crash(relay);
         assertTrue(failure(open, ofMillis(50)).sent());
@@ -158,7 +158,7 @@ class BrokenLinkTest {
     @ParameterizedTest
     @ValueSource(strings = {"no route", "rejected", "rejected with the TCP transport"})
     void firstCallTakesARelayIfItsDialFailsOutright(String cut) {
-        start(3, 1);
+        start(3, seed());
         var network = pool.simulation();
         if (cut.contains("TCP")) {
             network.tcp().enable(true);
@@ -173,7 +173,7 @@ class BrokenLinkTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void firstCallToACrashedMemberWaitsOnlyBrieflyForTheRelays(boolean relayHangs) {
-        start(3, 1);
+        start(3, seed());
         pool.run(ofMinutes(10)).crash(1);
         if (relayHangs) {
             pool.pause(2);
@@ -183,7 +183,7 @@ class BrokenLinkTest {
 
     @Test
     void relayHoldsOneWindowOfALargeTransfer() {
-        relayedLink(3, 1);
+        relayedLink(3, seed());
         pool.await(echo(0, 1, 8 << 20), ofSeconds(5));
         // The window has grown, and the receiver stops reading.
         CompletableFuture<?> transfer = pool.pause(1).cluster(0).request("n1", RequestType.ECHO, new byte[8 << 20]);
@@ -198,7 +198,7 @@ class BrokenLinkTest {
     @ValueSource(strings = {"crash", "pause", "power loss"})
     void failedMemberThatAllCallCausesFewLinks(String fault) {
         int members = 40;
-        start(members, 1);
+        start(members, seed());
         long before = linksOpened(members);
         var _ = fault.equals("crash") ? pool.crash(0) : fault.equals("pause") ? pool.pause(0) : pool.powerOff(0);
         for (int second = 0; second < 20; second++, pool.run(ofSeconds(1))) {
@@ -293,7 +293,7 @@ class BrokenLinkTest {
 
     @Test
     void membersWhoseTagsFillTheMetadataUseARelay() {
-        start(3, 1);
+        start(3, seed());
         for (Cluster each : pool.clusters()) {
             pool.await(each.tag("k", "x".repeat(480)), ofSeconds(5));
         }

@@ -10,6 +10,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -108,9 +109,8 @@ class DeadLinksTest {
         assertEquals(3_000_000, pool.await(echo(0, 3_000_000), HOUR).length);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
-    void aMessageThatFailedInAnOutageDoesNotFollowALaterOne(int seed) {
+    @Seeded(8)
+    void aMessageThatFailedInAnOutageDoesNotFollowALaterOne(long seed) {
         pool = SimulatedClusters.of(5).seed(seed).start().joinAll(HOUR);
         List<Byte> handled = handled();
         pool.await(pool.cluster(0).send("n1", "set", new byte[] {1}), SECOND);

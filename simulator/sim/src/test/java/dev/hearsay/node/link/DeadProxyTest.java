@@ -3,28 +3,21 @@ package dev.hearsay.node.link;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.core.detector.TcpPeers;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Cut;
 import dev.hearsay.sim.Simulation;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("slow")
 class DeadProxyTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    static LongStream seeds() {
-        return LongStream.rangeClosed(1, Integer.getInteger("hearsay.seeds", 200));
-    }
-
-    @ParameterizedTest
-    @MethodSource("seeds")
+    @Seeded(value = 10, full = 200)
     void aProxyThatIsDownForTenSecondsGivesNoPartitionASecondHolder(long seed) {
         SimulatedClusters pool =
                 SimulatedClusters.of(2 + (int) (seed % 4)).seed(seed).together().start();

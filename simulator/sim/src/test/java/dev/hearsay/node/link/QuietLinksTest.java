@@ -10,11 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,18 +41,18 @@ class QuietLinksTest {
         LinkAccess.tap(pool, (from, to, chunk) -> handshakes += chunk.get(0) == HELLO ? 1 : 0);
     }
 
-    @SimulatedTest(nodes = 3, seeds = 4)
-    void callsSucceedAfterTheOtherEndHasAbortedTheLinkInACut(SimulatedClustersBuilder builder) {
-        start(builder);
+    @Seeded(4)
+    void callsSucceedAfterTheOtherEndHasAbortedTheLinkInACut(long seed) {
+        start(SimulatedClusters.of(3).seed(seed));
         pool.cutLink(0, 1);
         failure(echo(1), ofSeconds(9));
         pool.run(ofSeconds(5)).heal();
         assertMessagesArriveOnceAndInOrder();
     }
 
-    @SimulatedTest(nodes = 3, seeds = 4)
-    void callsInBothDirectionsSucceedAfterAFirewallHasDroppedTheConnection(SimulatedClustersBuilder builder) {
-        start(builder);
+    @Seeded(4)
+    void callsInBothDirectionsSucceedAfterAFirewallHasDroppedTheConnection(long seed) {
+        start(SimulatedClusters.of(3).seed(seed));
         pool.dropConnections(1);
         CompletableFuture<byte[]> back = echo(1);
         assertMessagesArriveOnceAndInOrder();
@@ -60,55 +60,55 @@ class QuietLinksTest {
     }
 
     /** The link proposes to close after two minutes, and waits 10 s for the answer. */
-    @SimulatedTest(nodes = 3, seeds = 12)
-    void callsSucceedWhileADroppedConnectionIsClosing(SimulatedClustersBuilder builder) {
-        start(builder);
-        pool.dropConnections(1).run(ofMillis(99_500).plusSeconds(pool.seed() % 12));
+    @Seeded(12)
+    void callsSucceedWhileADroppedConnectionIsClosing(long seed) {
+        start(SimulatedClusters.of(3).seed(seed));
+        pool.dropConnections(1).run(ofMillis(99_500).plusSeconds(seed % 12));
         assertMessagesArriveOnceAndInOrder();
     }
 
     /** The idle timers of both ends fire while the calls wait for their pings. */
-    @SimulatedTest(nodes = 3, seeds = 2)
-    void callsJustBeforeTheIdleTimeoutKeepTheirLink(SimulatedClustersBuilder builder) {
-        start(builder.network(Network.fixed(ofMillis(50))));
+    @Seeded(2)
+    void callsJustBeforeTheIdleTimeoutKeepTheirLink(long seed) {
+        start(SimulatedClusters.of(3).seed(seed).network(Network.fixed(ofMillis(50))));
         pool.run(ofMillis(99_820));
         pool.await(CompletableFuture.allOf(echo(0), echo(1)), ofSeconds(1));
         assertEquals(0, handshakes);
     }
 
-    @SimulatedTest(nodes = 3, seeds = 2)
-    void workingConnectionCostsOneRoundTripAndNoHandshake(SimulatedClustersBuilder builder) {
-        start(builder.network(Network.fixed(ofMillis(50))));
+    @Seeded(2)
+    void workingConnectionCostsOneRoundTripAndNoHandshake(long seed) {
+        start(SimulatedClusters.of(3).seed(seed).network(Network.fixed(ofMillis(50))));
         pool.await(echo(0), ofMillis(210));
         pool.await(echo(0), ofMillis(110));
         pool.run(Duration.ofMinutes(5));
         assertEquals(0, handshakes);
     }
 
-    @SimulatedTest(nodes = 3, seeds = 6)
-    void callsSurviveAPauseOfTheirReceiver(SimulatedClustersBuilder builder) {
-        start(builder);
+    @Seeded(6)
+    void callsSurviveAPauseOfTheirReceiver(long seed) {
+        start(SimulatedClusters.of(3).seed(seed));
         pool.pause(1);
         CompletableFuture<?> first = send(0);
         pool.run(ofMillis(1500));
         CompletableFuture<?> second = send(1);
-        pool.run(ofMillis(500).plusSeconds(pool.seed() % 6)).resume(1);
+        pool.run(ofMillis(500).plusSeconds(seed % 6)).resume(1);
         pool.await(CompletableFuture.allOf(first, second, echo(1)), ofSeconds(1));
         assertEquals(List.of(0, 1), handled);
     }
 
-    @SimulatedTest(nodes = 3, seeds = 2)
-    void callAcrossACutFailsUnsentWithinNineSeconds(SimulatedClustersBuilder builder) {
-        start(builder);
+    @Seeded(2)
+    void callAcrossACutFailsUnsentWithinNineSeconds(long seed) {
+        start(SimulatedClusters.of(3).seed(seed));
         pool.cutLink(0, 1);
         assertFalse(failure(send(0), ofSeconds(9)).sent());
         pool.heal().run(ofSeconds(30));
         assertEquals(List.of(), handled);
     }
 
-    @SimulatedTest(nodes = 3, seeds = 2)
-    void onlyUnsentCallsMoveToTheNextLink(SimulatedClustersBuilder builder) {
-        start(builder.network(Network.fixed(ofMillis(50))));
+    @Seeded(2)
+    void onlyUnsentCallsMoveToTheNextLink(long seed) {
+        start(SimulatedClusters.of(3).seed(seed).network(Network.fixed(ofMillis(50))));
         CompletableFuture<?> unanswered = send(0);
         pool.await(() -> !handled.isEmpty(), ofSeconds(1));
         pool.dropConnections(1).run(ofMillis(6500));
@@ -119,11 +119,11 @@ class QuietLinksTest {
     }
 
     /** The link begins to count as quiet while the first calls are in flight. */
-    @SimulatedTest(nodes = 3, seeds = 8)
-    void callsInFlightSurviveAShortCut(SimulatedClustersBuilder builder) {
-        start(builder);
+    @Seeded(8)
+    void callsInFlightSurviveAShortCut(long seed) {
+        start(SimulatedClusters.of(3).seed(seed));
         pool.await(echo(0), ofSeconds(1));
-        pool.run(ofMillis(6000 + pool.seed() % 8 * 200)).cutLink(0, 1).after(ofMillis(1700), pool::heal);
+        pool.run(ofMillis(6000 + seed % 8 * 200)).cutLink(0, 1).after(ofMillis(1700), pool::heal);
 
         List<CompletableFuture<?>> calls = new ArrayList<>();
         for (int number = 0; number < 20; number++) {

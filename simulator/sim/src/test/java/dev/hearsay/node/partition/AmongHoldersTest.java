@@ -10,9 +10,8 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
-import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +31,9 @@ class AmongHoldersTest {
         return member.partitions().name(name).count(Shards.COUNT).amongHolders();
     }
 
-    @SimulatedTest(nodes = 5, seeds = 5)
-    void requestsSucceedThroughoutTheRolloutAndRollbackOfNewPartitions(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder.together());
+    @Seeded(5)
+    void requestsSucceedThroughoutTheRolloutAndRollbackOfNewPartitions(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(5).seed(seed).together());
         SimulatedClusters clusters = shards.clusters;
         Partitions sender = named(clusters.cluster(4), "default").build();
         for (int node = 0; node < 4; node++) {
@@ -62,27 +61,27 @@ class AmongHoldersTest {
         replies.forEach(reply -> assertEquals("hello", clusters.await(reply, ofSeconds(5))));
     }
 
-    @SimulatedTest(nodes = 4, seeds = 10)
-    void membersThatBuildAtOnceNeverHoldTheSamePartition(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder.together());
+    @Seeded(10)
+    void membersThatBuildAtOnceNeverHoldTheSamePartition(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(4).seed(seed).together());
         shards.clusters.run(ofSeconds(5));
         IntStream.range(0, 3).forEach(node -> start(shards, node));
 
         shards.assertSettlesWithoutFaults(ofSeconds(10));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1)
-    void loadedWaitsForTheMembersOwnShare(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder.together());
+    @Seeded
+    void loadedWaitsForTheMembersOwnShare(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(2).seed(seed).together());
 
         shards.clusters.await(start(shards, 0).loaded(), ofSeconds(5));
 
         assertEquals(Shards.COUNT, shards.held.get(0).size());
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1)
-    void changesOfTagsMoveNoPartition(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(2, Partitions.Builder::amongHolders);
+    @Seeded
+    void changesOfTagsMoveNoPartition(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(2).seed(seed)).begin(2, Partitions.Builder::amongHolders);
         Cluster member = shards.clusters.cluster(1);
 
         shards.clusters.await(member.tags(Map.of("color", "red", Partitions.HOLDS_TAG, "other")), LONG);
@@ -93,9 +92,9 @@ class AmongHoldersTest {
                 member.self().tags());
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1)
-    void closedPartitionsAreHandedOverAndCanBeBuiltAgain(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(2, Partitions.Builder::amongHolders);
+    @Seeded
+    void closedPartitionsAreHandedOverAndCanBeBuiltAgain(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(2).seed(seed)).begin(2, Partitions.Builder::amongHolders);
 
         shards.maps.remove(1).close();
         shards.assertSettlesWithoutFaults(ofSeconds(5));
@@ -103,9 +102,10 @@ class AmongHoldersTest {
         shards.assertSettlesWithoutFaults(ofSeconds(5));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1)
-    void eachNameSelectsOnlyItsOwnHolders(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.together().start();
+    @Seeded
+    void eachNameSelectsOnlyItsOwnHolders(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(2).seed(seed).together().start();
         List<List<String>> names = List.of(List.of("a", "b", "axb", "ä *"), List.of("a,b", "a.b", "ab", "ä +"));
         List<List<Partitions>> maps = IntStream.range(0, 2)
                 .mapToObj(node -> names.get(node).stream()
@@ -121,10 +121,13 @@ class AmongHoldersTest {
         maps.get(1).forEach(map -> assertEquals(List.of("n1"), map.map().members()));
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void buildFailsIfTheTagsHaveNoRoom(SimulatedClustersBuilder builder) {
-        Cluster member =
-                builder.tags(node -> Map.of("notes", "x".repeat(399))).start().cluster(0);
+    @Seeded
+    void buildFailsIfTheTagsHaveNoRoom(long seed) {
+        Cluster member = SimulatedClusters.of(1)
+                .seed(seed)
+                .tags(node -> Map.of("notes", "x".repeat(399)))
+                .start()
+                .cluster(0);
         named(member, "a".repeat(30)).onAcquireWithoutData(partition -> {}).build();
 
         Partitions.Builder second = named(member, "b".repeat(40)).onAcquireWithoutData(partition -> {});
@@ -134,9 +137,10 @@ class AmongHoldersTest {
         assertTrue(message.contains("no room for the name 'bbb"), message);
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1)
-    void callbacksWithoutDataFollowAMoveAndRaiseNoCondition(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.together().start();
+    @Seeded
+    void callbacksWithoutDataFollowAMoveAndRaiseNoCondition(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(2).seed(seed).together().start();
         List<Set<Integer>> held = List.of(new TreeSet<>(), new TreeSet<>());
         for (int node = 0; node < 2; node++) {
             Partitions rooms = named(clusters.cluster(node), "rooms")

@@ -5,15 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Seeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 
 /** A second process has the name of a member that holds partitions. */
 class DuplicateNameTest {
-    @Test
-    void newcomerThatListsTheDuplicateLeavesThePartitionsWithTheNamesHolder() {
-        Shards shards = new Shards(SimulatedClusters.of(4).seed(1)).begin(2);
+    @Seeded
+    void newcomerThatListsTheDuplicateLeavesThePartitionsWithTheNamesHolder(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(4).seed(seed)).begin(2);
         SimulatedClusters clusters = shards.clusters;
         clusters.crash(2).restartAs(2, 1).seeds(Seeds.of("n0"));
         shards.start(2);

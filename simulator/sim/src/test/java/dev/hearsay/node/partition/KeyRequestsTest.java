@@ -19,9 +19,9 @@ import dev.hearsay.api.message.RequestTimeoutException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.node.callback.Promises;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +33,9 @@ class KeyRequestsTest {
 
     private final List<String> handled = new ArrayList<>();
 
-    @SimulatedTest(nodes = 4, seeds = 5)
-    void requestsRunOnceAtTheHolderWhileMembersJoinAndLeave(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder);
+    @Seeded(5)
+    void requestsRunOnceAtTheHolderWhileMembersJoinAndLeave(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(4).seed(seed));
         SimulatedClusters clusters = shards.clusters;
         List<CompletableFuture<String>> replies = new ArrayList<>();
         for (int i = 0; i < 1200; i++) {
@@ -55,9 +55,9 @@ class KeyRequestsTest {
         assertEquals(replies.size(), handled.size());
     }
 
-    @SimulatedTest(nodes = 2, seeds = 3)
-    void requestsReachTheHolderWhenTheOwnerLeavesBeforeItsFirstAcquisition(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder);
+    @Seeded(3)
+    void requestsReachTheHolderWhenTheOwnerLeavesBeforeItsFirstAcquisition(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(2).seed(seed));
         SimulatedClusters clusters = shards.clusters;
         start(shards, 0);
         clusters.run(ofSeconds(1)).cluster(1).seeds(Seeds.of("n0"));
@@ -74,17 +74,18 @@ class KeyRequestsTest {
         clusters.await(left, ofSeconds(3));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 3)
-    void aRequestWaitsForTheSuccessorOfAKilledHolder(SimulatedClustersBuilder builder) {
-        Shards shards = together(builder, 3);
+    @Seeded(3)
+    void aRequestWaitsForTheSuccessorOfAKilledHolder(long seed) {
+        Shards shards = together(SimulatedClusters.of(3).seed(seed), 3);
         String key = keyOf(shards, "n2");
         shards.clusters.crash(2).run(ofMillis(5));
         assertEquals(key + " from n0", shards.clusters.await(shards.maps.get(0).request(key, WHO, ""), ofSeconds(2)));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 1)
-    void aMemberWithoutAHandoffCanSendRequests(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder.together().tags(node -> Map.of("role", node < 2 ? "work" : "ask")));
+    @Seeded
+    void aMemberWithoutAHandoffCanSendRequests(long seed) {
+        Shards shards = new Shards(
+                SimulatedClusters.of(3).seed(seed).together().tags(node -> Map.of("role", node < 2 ? "work" : "ask")));
         for (int node = 0; node < 2; node++) {
             shards.start(
                     node, settings -> settings.among("role", "work").onRequest("echo", request -> request.payload()));
@@ -98,9 +99,9 @@ class KeyRequestsTest {
         assertEquals(3, shards.clusters.await(client.request("key", "echo", new byte[3]), LONG).length);
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1)
-    void aReleaseWaitsForAHandlerThatRepliesLater(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder.together());
+    @Seeded
+    void aReleaseWaitsForAHandlerThatRepliesLater(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(2).seed(seed).together());
         CompletableFuture<String> later = new CompletableFuture<>();
         shards.start(0);
         shards.start(1, settings -> settings.onRequestAsync(WHO, request -> later));
@@ -116,9 +117,10 @@ class KeyRequestsTest {
         shards.clusters.await(left, ofSeconds(3));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1)
-    void failuresSayWhatIsWrong(SimulatedClustersBuilder builder) {
-        Shards shards = together(builder.messages(MessageConfig.DEFAULTS.withMaxRequestsInFlight(8)), 1);
+    @Seeded
+    void failuresSayWhatIsWrong(long seed) {
+        Shards shards = together(
+                SimulatedClusters.of(2).seed(seed).messages(MessageConfig.DEFAULTS.withMaxRequestsInFlight(8)), 1);
         Partitions partitions = shards.maps.get(0);
         String own = keyOf(shards, "n0");
         String idle = keyOf(shards, "n1");
@@ -144,9 +146,9 @@ class KeyRequestsTest {
         assertFails(shards, partitions.request(own, WHO, ""), IllegalStateException.class, "closed");
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1)
-    void aTimeoutMayHaveTakenEffectOnlyIfAnOwnerMayHaveTheRequest(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder.together());
+    @Seeded
+    void aTimeoutMayHaveTakenEffectOnlyIfAnOwnerMayHaveTheRequest(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(2).seed(seed).together());
         SimulatedClusters clusters = shards.clusters;
         Partitions partitions = clusters.cluster(0).partitions().amongHolders().build();
         var entities = clusters.cluster(0).entities("product");

@@ -11,6 +11,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.Refusal;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,13 +21,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Handlers that reply later. All keys are in one partition. */
-class KeyTurnsTest {
+class KeyTurnsTest implements OneSeed {
     private static final RequestType<String, String> ADD = RequestType.of("add", Codec.TEXT, Codec.TEXT);
     private static final RequestType<String, String> HANG = RequestType.of("hang", Codec.TEXT, Codec.TEXT);
     private static final RequestType<String, String> WHO = RequestType.of("who", Codec.TEXT, Codec.TEXT);
 
     private final SimulatedClusters clusters =
-            SimulatedClusters.of(3).seed(1).seeds(0, 1, 2).start().run(ofSeconds(10));
+            SimulatedClusters.of(3).seed(seed()).seeds(0, 1, 2).start().run(ofSeconds(10));
     private final CompletableFuture<String> hung = new CompletableFuture<>();
     private final List<String> ran = new ArrayList<>();
     private final Partitions sender =

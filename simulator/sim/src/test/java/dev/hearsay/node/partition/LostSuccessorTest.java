@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.hearsay.api.Codec;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,17 +27,18 @@ class LostSuccessorTest {
     private final List<String> faults = new ArrayList<>();
     private Runnable atFirstRelease = () -> {};
 
+    @Seeded(5)
     @ParameterizedTest
     @CsvSource({"power loss, false", "power loss, true", "pause, false", "pause, true", "cut, false", "cut, true"})
-    void partitionsOfALeaverOutlastASilentSuccessor(String fault, boolean nextOwnerLeavesToo) {
-        for (long seed = 1; seed <= 5; seed++) {
+    void partitionsOfALeaverOutlastASilentSuccessor(String fault, boolean nextOwnerLeavesToo, RandomSeeds seeds) {
+        for (long seed : seeds) {
             try (SimulatedClusters clusters = start(seed)) {
                 held.get(0).replaceAll((partition, data) -> "data");
                 Set<Integer> given = Set.copyOf(held.get(0).keySet());
                 atFirstRelease = () -> clusters.after(Duration.ZERO, () -> strike(clusters, fault));
 
-                assertFalse(leave(clusters, 0), "seed " + seed);
-                assertFalse(nextOwnerLeavesToo && leave(clusters, 1), "seed " + seed);
+                assertFalse(leave(clusters, 0));
+                assertFalse(nextOwnerLeavesToo && leave(clusters, 1));
                 clusters.run(ofSeconds(40));
 
                 for (int partition : given) {
@@ -43,9 +46,9 @@ class LostSuccessorTest {
                             .filter(own -> own.containsKey(partition))
                             .map(own -> own.get(partition))
                             .toList();
-                    assertEquals(List.of("data"), copies, "seed " + seed + ", partition " + partition);
+                    assertEquals(List.of("data"), copies, "partition " + partition);
                 }
-                assertEquals(List.of(), faults, "seed " + seed);
+                assertEquals(List.of(), faults);
             }
         }
     }

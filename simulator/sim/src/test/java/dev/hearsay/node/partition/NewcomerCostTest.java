@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Seeds;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.Set;
 import java.util.TreeSet;
@@ -14,7 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What the handoff sends when members arrive. */
-class NewcomerCostTest {
+class NewcomerCostTest implements OneSeed {
     private static final int COUNT = 128;
     private static final String REQUESTS = "hearsay.requests_out";
     private static final String BYTES = "hearsay.link_bytes_out";
@@ -23,7 +24,7 @@ class NewcomerCostTest {
     void newcomersInQuickSuccessionCostAboutOneRequestForEachMember() {
         int old = 40;
         int all = 52;
-        SimulatedClusters pool = SimulatedClusters.of(all).seed(1).start();
+        SimulatedClusters pool = SimulatedClusters.of(all).seed(seed()).start();
         Set<Integer> held = new TreeSet<>();
         IntStream.range(0, old).forEach(node -> start(pool, node, held));
         pool.run(ofSeconds(10));
@@ -64,8 +65,8 @@ class NewcomerCostTest {
     }
 
     /** A newcomer with two replicas has the same owners as the others, but its map has another version, as in a deploy. */
-    private static long costOfNewcomer(int replicas, String figure) {
-        Shards shards = new Shards(SimulatedClusters.of(9).seed(1)).begin(8);
+    private long costOfNewcomer(int replicas, String figure) {
+        Shards shards = new Shards(SimulatedClusters.of(9).seed(seed())).begin(8);
         long before = sum(shards.clusters, figure);
         shards.clusters
                 .await(shards.clusters.cluster(8).join("n0"), Shards.LONG)

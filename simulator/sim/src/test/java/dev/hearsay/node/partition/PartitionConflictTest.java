@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,9 +28,9 @@ class PartitionConflictTest {
     private String phase = "first";
     private UnaryOperator<Partitions.Builder> settings = builder -> builder;
 
-    @SimulatedTest(nodes = 4, seeds = 3)
-    void aNewcomerWithASlowClockDoesNotWin(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded(3)
+    void aNewcomerWithASlowClockDoesNotWin(long seed) {
+        begin(SimulatedClusters.of(4).seed(seed));
         clusters.crash(3).setClock(3, ofHours(-1)).isolate(3).restart(3);
         start(3);
         clusters.run(ofSeconds(20)).heal().setClock(3, Duration.ZERO).joinAll(ofSeconds(30));
@@ -38,42 +38,42 @@ class PartitionConflictTest {
         assertEquals(COUNT, sum("discarded"));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 2)
-    void aMemberThatWasFrozenForAnHourDoesNotWin(SimulatedClustersBuilder builder) {
-        int frozen = begin(builder);
+    @Seeded(2)
+    void aMemberThatWasFrozenForAnHourDoesNotWin(long seed) {
+        int frozen = begin(SimulatedClusters.of(3).seed(seed));
         clusters.pause(2).run(ofHours(1)).resume(2);
         assertSettlesOn(Map.of("first", COUNT - frozen, "second", frozen));
         assertEquals(frozen, sum("discarded"));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 2)
-    void aPauseJustBeyondTheFailoverDelayDoesNotCostTheState(SimulatedClustersBuilder builder) {
-        int paused = begin(builder);
+    @Seeded(2)
+    void aPauseJustBeyondTheFailoverDelayDoesNotCostTheState(long seed) {
+        int paused = begin(SimulatedClusters.of(3).seed(seed));
         clusters.pause(2).run(ofSeconds(45)).resume(2);
         assertSettlesOn(Map.of("first", COUNT));
         assertEquals(paused, sum("discarded"));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 2)
-    void aHolderThatReturnsToNobodyKeepsItsState(SimulatedClustersBuilder builder) {
-        int paused = begin(builder);
+    @Seeded(2)
+    void aHolderThatReturnsToNobodyKeepsItsState(long seed) {
+        int paused = begin(SimulatedClusters.of(3).seed(seed));
         clusters.pause(2).run(ofHours(1)).crash(0).crash(1).resume(2).run(ofSeconds(60));
         held.subList(0, 2).clear();
         assertSettlesOn(Map.of("first", paused, "second", COUNT - paused));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 5)
-    void onConflictMergesEachPairOnceWithTheOlderFirst(SimulatedClustersBuilder builder) {
+    @Seeded(5)
+    void onConflictMergesEachPairOnceWithTheOlderFirst(long seed) {
         settings = each -> each.onConflict(Codec.TEXT, (ours, theirs) -> ours + "+" + theirs);
-        begin(builder);
+        begin(SimulatedClusters.of(3).seed(seed));
         clusters.isolate(2).run(ofSeconds(90)).heal();
         assertSettlesOn(Map.of("first+second", COUNT));
         assertEquals(0, sum("discarded"));
         assertEquals(COUNT, sum("merged"));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 1)
-    void aMergeThatThrowsKeepsTheOlderStateAndCountsTheOther(SimulatedClustersBuilder builder) {
+    @Seeded
+    void aMergeThatThrowsKeepsTheOlderStateAndCountsTheOther(long seed) {
         AtomicBoolean first = new AtomicBoolean(true);
         settings = each -> each.onConflict(Codec.TEXT, (ours, theirs) -> {
             if (first.getAndSet(false)) {
@@ -81,7 +81,7 @@ class PartitionConflictTest {
             }
             return "merged";
         });
-        begin(builder);
+        begin(SimulatedClusters.of(3).seed(seed));
         clusters.isolate(2).run(ofSeconds(90)).heal();
         // The fixture reports the application's failure once, and can then go on.
         assertThrows(InvariantViolation.class, () -> clusters.run(ofSeconds(10)));
@@ -94,9 +94,9 @@ class PartitionConflictTest {
                         .count());
     }
 
-    @SimulatedTest(nodes = 3, seeds = 1)
-    void aLeaveDiscardsNothingAndACloseWithoutASuccessorCountsWhatItDiscards(SimulatedClustersBuilder builder) {
-        begin(builder);
+    @Seeded
+    void aLeaveDiscardsNothingAndACloseWithoutASuccessorCountsWhatItDiscards(long seed) {
+        begin(SimulatedClusters.of(3).seed(seed));
         clusters.await(clusters.cluster(1).leave(), ofSeconds(30));
         assertEquals(0, sum("discarded"));
         int lost = held.get(2).size();

@@ -12,10 +12,10 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.Condition;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -39,9 +39,9 @@ class PartitionDatabaseTest {
     private SimulatedClusters clusters;
     private boolean refuses;
 
-    @SimulatedTest(nodes = 3, seeds = 2)
-    void failedLoadIsReportedAndRepeatedSoon(SimulatedClustersBuilder builder) {
-        begin(builder, 3);
+    @Seeded(2)
+    void failedLoadIsReportedAndRepeatedSoon(long seed) {
+        begin(SimulatedClusters.of(3).seed(seed), 3);
         refuses = true;
         clusters.crash(2);
         runPastRefusals(ofSeconds(3));
@@ -53,9 +53,9 @@ class PartitionDatabaseTest {
         assertAllRead("old", 0);
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void requestFailsWithTheLoadsExceptionAndSucceedsOnceTheDatabaseIsBack(SimulatedClustersBuilder builder) {
-        clusters = builder.start();
+    @Seeded
+    void requestFailsWithTheLoadsExceptionAndSucceedsOnceTheDatabaseIsBack(long seed) {
+        clusters = SimulatedClusters.of(1).seed(seed).start();
         refuses = true;
         start(0);
         runPastRefusals(ofSeconds(14));
@@ -67,9 +67,9 @@ class PartitionDatabaseTest {
         assertEquals("none", clusters.await(maps.get(0).request("key", READ, ""), ofMillis(100)));
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void loadedOutlastsAShortOutage(SimulatedClustersBuilder builder) {
-        clusters = builder.start();
+    @Seeded
+    void loadedOutlastsAShortOutage(long seed) {
+        clusters = SimulatedClusters.of(1).seed(seed).start();
         refuses = true;
         CompletableFuture<Void> loaded = start(0).loaded();
         runPastRefusals(ofSeconds(5));
@@ -78,27 +78,27 @@ class PartitionDatabaseTest {
         clusters.await(loaded, ofSeconds(2));
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void loadedFailsIfOnAcquireKeepsThrowing(SimulatedClustersBuilder builder) {
-        clusters = builder.start();
+    @Seeded
+    void loadedFailsIfOnAcquireKeepsThrowing(long seed) {
+        clusters = SimulatedClusters.of(1).seed(seed).start();
         refuses = true;
         CompletableFuture<Void> loaded = start(0).loaded();
         runPastRefusals(ofSeconds(15));
         assertTrue(failureOf(loaded).contains("onAcquire has thrown"), failureOf(loaded));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 3)
-    void holderReadsWhatItsSuccessorWroteDuringAPause(SimulatedClustersBuilder builder) {
-        begin(builder, 3);
+    @Seeded(3)
+    void holderReadsWhatItsSuccessorWroteDuringAPause(long seed) {
+        begin(SimulatedClusters.of(3).seed(seed), 3);
         clusters.pause(2).run(ofSeconds(35));
         writeAll("new", 0);
         clusters.resume(2).run(ofSeconds(10));
         assertAllRead("new", 2);
     }
 
-    @SimulatedTest(nodes = 3, seeds = 3)
-    void bothSidesOfASplitReadWhatTheOtherWrote(SimulatedClustersBuilder builder) {
-        begin(builder, 3);
+    @Seeded(3)
+    void bothSidesOfASplitReadWhatTheOtherWrote(long seed) {
+        begin(SimulatedClusters.of(3).seed(seed), 3);
         for (int writer : List.of(0, 2)) {
             clusters.isolate(2).run(ofSeconds(70));
             writeAll("by " + writer, writer);
@@ -107,18 +107,18 @@ class PartitionDatabaseTest {
         }
     }
 
-    @SimulatedTest(nodes = 2, seeds = 3)
-    void pausedHolderReadsWhatASuccessorWroteThatHasCrashedSince(SimulatedClustersBuilder builder) {
-        begin(builder, 2);
+    @Seeded(3)
+    void pausedHolderReadsWhatASuccessorWroteThatHasCrashedSince(long seed) {
+        begin(SimulatedClusters.of(2).seed(seed), 2);
         clusters.pause(1).run(ofSeconds(35));
         writeAll("new", 0);
         clusters.crash(0).resume(1).run(ofSeconds(40));
         assertAllRead("new", 1);
     }
 
-    @SimulatedTest(nodes = 3, seeds = 3)
-    void isolatedHolderReadsWhatASuccessorWroteThatHasBeenReplacedSince(SimulatedClustersBuilder builder) {
-        begin(builder, 2);
+    @Seeded(3)
+    void isolatedHolderReadsWhatASuccessorWroteThatHasBeenReplacedSince(long seed) {
+        begin(SimulatedClusters.of(3).seed(seed), 2);
         clusters.isolate(1).run(ofSeconds(70));
         writeAll("new", 0);
         clusters.crash(0).heal().await(clusters.cluster(2).join("n1"), ofSeconds(5));
@@ -144,18 +144,18 @@ class PartitionDatabaseTest {
         assertEquals("new", clusters.await(maps.get(holder).request(key, READ, ""), ofSeconds(1)));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 2)
-    void shortOutagesReloadNothing(SimulatedClustersBuilder builder) {
-        begin(builder, 3);
+    @Seeded(2)
+    void shortOutagesReloadNothing(long seed) {
+        begin(SimulatedClusters.of(3).seed(seed), 3);
         loads.clear();
         clusters.pause(2).run(ofSeconds(12)).resume(2).run(ofSeconds(40));
         clusters.isolate(2).run(ofSeconds(12)).heal().run(ofSeconds(40));
         assertFalse(loads.containsKey(2));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 2)
-    void longPauseReloadsOnlyThePausedMembersPartitions(SimulatedClustersBuilder builder) {
-        begin(builder, 3);
+    @Seeded(2)
+    void longPauseReloadsOnlyThePausedMembersPartitions(long seed) {
+        begin(SimulatedClusters.of(3).seed(seed), 3);
         clusters.pause(2).run(ofSeconds(40));
         loads.clear();
         clusters.resume(2).run(ofSeconds(40));

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.List;
@@ -21,11 +22,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Shutdowns of n0 whose partition callbacks come close to the deadline, or miss it. */
-class PartitionDeadlineTest {
+class PartitionDeadlineTest implements OneSeed {
     private static final RequestType<byte[], byte[]> WORK = RequestType.of("work");
 
     private final SimulatedClusters clusters =
-            SimulatedClusters.of(3).seed(1).callbackThreads().together().start();
+            SimulatedClusters.of(3).seed(seed()).callbackThreads().together().start();
     private List<Partitions> maps;
     private IntFunction<Duration> releaseTime = partition -> ofMillis(1);
     private Duration handlerTime = ofMillis(200);

@@ -15,6 +15,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,11 +31,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The obvious program with partitions is safe, or is told what to add. */
-class PartitionDefaultsTest {
+class PartitionDefaultsTest implements OneSeed {
     private static final RequestType<String, String> ADD = RequestType.of("add", Codec.TEXT, Codec.TEXT);
 
     private final SimulatedClusters clusters =
-            SimulatedClusters.of(3).seed(1).seeds(0, 1, 2).start().run(ofSeconds(10));
+            SimulatedClusters.of(3).seed(seed()).seeds(0, 1, 2).start().run(ofSeconds(10));
 
     @AfterEach
     void close() {

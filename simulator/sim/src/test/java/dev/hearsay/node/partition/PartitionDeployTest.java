@@ -9,11 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.cluster.Operator;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -34,16 +34,16 @@ class PartitionDeployTest {
     private int unreadableAt = -1;
     private int unwritableAt = -1;
 
-    @SimulatedTest(nodes = 80, seeds = 1)
-    void aDeployOfFortyLosesNoStateWithFiveSecondsForEachLeave(SimulatedClustersBuilder builder) {
-        begin(builder, 40).deploy(ofMillis(300), ofSeconds(5), Operator.Stop.LEAVE);
+    @Seeded
+    void aDeployOfFortyLosesNoStateWithFiveSecondsForEachLeave(long seed) {
+        begin(SimulatedClusters.of(80).seed(seed), 40).deploy(ofMillis(300), ofSeconds(5), Operator.Stop.LEAVE);
         assertAllHeld();
         assertTrue(holders.values().stream().allMatch(node -> node >= 40));
     }
 
-    @SimulatedTest(nodes = 6, seeds = 10)
-    void aPausedBystanderDelaysOnlyItsOwnMoves(SimulatedClustersBuilder builder) {
-        begin(builder, 6);
+    @Seeded(10)
+    void aPausedBystanderDelaysOnlyItsOwnMoves(long seed) {
+        begin(SimulatedClusters.of(6).seed(seed), 6);
         CompletableFuture<Void> left = clusters.pause(1).cluster(5).leave();
         clusters.run(ofMillis(500));
         for (int partition = 0; partition < COUNT; partition++) {
@@ -54,9 +54,9 @@ class PartitionDeployTest {
         assertAllHeld();
     }
 
-    @SimulatedTest(nodes = 2, seeds = 2)
-    void aCanaryThatCannotReadStatesPassesThemOnAtTheRollback(SimulatedClustersBuilder builder) {
-        startCanary(builder);
+    @Seeded(2)
+    void aCanaryThatCannotReadStatesPassesThemOnAtTheRollback(long seed) {
+        startCanary(SimulatedClusters.of(2).seed(seed));
         assertEquals("1", clusters.cluster(1).stats().get("hearsay.condition_acquire_failing"));
         CompletableFuture<Void> left = clusters.cluster(1).leave();
         runPastCodecFailures();
@@ -64,9 +64,9 @@ class PartitionDeployTest {
         assertAllHeld();
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1)
-    void requestsFailUntilARepeatedOnAcquireSucceeds(SimulatedClustersBuilder builder) {
-        startCanary(builder);
+    @Seeded
+    void requestsFailUntilARepeatedOnAcquireSucceeds(long seed) {
+        startCanary(SimulatedClusters.of(2).seed(seed));
         String key = IntStream.range(0, 100)
                 .mapToObj(String::valueOf)
                 .filter(maps.get(1)::isMine)
@@ -80,10 +80,10 @@ class PartitionDeployTest {
         assertAllHeld();
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1)
-    void aFailedOnReleaseIsCounted(SimulatedClustersBuilder builder) {
+    @Seeded
+    void aFailedOnReleaseIsCounted(long seed) {
         unwritableAt = 0;
-        begin(builder, 1).scaleTo(2, Operator.Stop.LEAVE);
+        begin(SimulatedClusters.of(2).seed(seed), 1).scaleTo(2, Operator.Stop.LEAVE);
         runPastCodecFailures();
         assertTrue(begunEmpty > 0);
         assertEquals(begunEmpty, discarded());

@@ -12,10 +12,10 @@ import dev.hearsay.api.Seeds;
 import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +24,9 @@ import java.util.TreeSet;
 
 /** Handoffs under pauses, crashes, and slow or cut links. */
 class PartitionFailoverTest {
-    @SimulatedTest(nodes = 5, seeds = 5)
-    void aPausedMemberKeepsItsPartitionsAlsoFromANewcomer(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(4);
+    @Seeded(5)
+    void aPausedMemberKeepsItsPartitionsAlsoFromANewcomer(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(5).seed(seed)).begin(4);
         awaitVerdict(shards.clusters.pause(3), 3);
         shards.clusters.cluster(4).seeds(Seeds.of("n0"));
         shards.start(4);
@@ -34,9 +34,9 @@ class PartitionFailoverTest {
         shards.assertSettlesWithoutFaults(ofSeconds(10));
     }
 
-    @SimulatedTest(nodes = 4, seeds = 3)
-    void aMemberCanLeaveWhileAnotherIsSilent(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(4);
+    @Seeded(3)
+    void aMemberCanLeaveWhileAnotherIsSilent(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(4).seed(seed)).begin(4);
         awaitVerdict(shards.clusters.pause(3), 3);
         shards.maps.remove(1);
         shards.clusters.await(shards.clusters.cluster(1).leave(), ofSeconds(5));
@@ -44,11 +44,11 @@ class PartitionFailoverTest {
         shards.assertSettlesWithoutFaults(ofSeconds(30));
     }
 
-    @SimulatedTest(nodes = 4, seeds = 6)
-    void shortOutageWhileTheOtherHolderIsReplacedLosesNothing(SimulatedClustersBuilder builder) {
-        Shards shards = twoHoldersAndASeed(builder);
+    @Seeded(6)
+    void shortOutageWhileTheOtherHolderIsReplacedLosesNothing(long seed) {
+        Shards shards = twoHoldersAndASeed(SimulatedClusters.of(4).seed(seed));
         SimulatedClusters clusters = shards.clusters;
-        if (clusters.seed() % 2 == 0) {
+        if (seed % 2 == 0) {
             clusters.pause(1).after(ofSeconds(12), () -> clusters.resume(1));
         } else {
             clusters.isolate(1).after(ofSeconds(12), clusters::heal);
@@ -59,9 +59,9 @@ class PartitionFailoverTest {
     }
 
     /** The network returns link by link, so n1 finds n0 gone before it meets n2. */
-    @SimulatedTest(nodes = 4, seeds = 6)
-    void returningHolderLooksForTheSuccessorOfAPeerThatHasExited(SimulatedClustersBuilder builder) {
-        Shards shards = twoHoldersAndASeed(builder);
+    @Seeded(6)
+    void returningHolderLooksForTheSuccessorOfAPeerThatHasExited(long seed) {
+        Shards shards = twoHoldersAndASeed(SimulatedClusters.of(4).seed(seed));
         SimulatedClusters clusters = shards.clusters.isolate(1);
         clusters.after(ofSeconds(12), () -> clusters.heal().cutLink(1, 2).cutLink(1, 3));
         clusters.after(ofSeconds(15), clusters::heal);
@@ -70,9 +70,9 @@ class PartitionFailoverTest {
         shards.assertSettlesWithoutFaults(Duration.ZERO);
     }
 
-    @SimulatedTest(nodes = 4, seeds = 3)
-    void newMemberWaitsOnlyForTheRestOfADeadMachinesDelay(SimulatedClustersBuilder builder) {
-        Shards shards = twoHoldersAndASeed(builder);
+    @Seeded(3)
+    void newMemberWaitsOnlyForTheRestOfADeadMachinesDelay(long seed) {
+        Shards shards = twoHoldersAndASeed(SimulatedClusters.of(4).seed(seed));
         shards.clusters.powerOff(1).run(ofSeconds(15));
         shards.lose(1);
         replaceFirstHolderAfterVerdict(shards);
@@ -97,9 +97,10 @@ class PartitionFailoverTest {
     }
 
     /** The paused member has the answers to its survey when it wakes, and they show the leaving one as the holder. */
-    @SimulatedTest(nodes = 4, seeds = 3)
-    void aMemberThatPausesBeforeItTakesAPartitionDoesNotDoubleIt(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder.network(Network.fixed(Duration.ofMillis(30)))).begin(4);
+    @Seeded(3)
+    void aMemberThatPausesBeforeItTakesAPartitionDoesNotDoubleIt(long seed) {
+        Shards shards =
+                new Shards(SimulatedClusters.of(4).seed(seed).network(Network.fixed(Duration.ofMillis(30)))).begin(4);
         SimulatedClusters clusters = shards.clusters;
         Partitions paused = shards.maps.get(3);
         Set<Integer> moving = Set.copyOf(shards.held.get(1));
@@ -113,17 +114,17 @@ class PartitionFailoverTest {
         shards.assertSettlesWithoutFaults(ofSeconds(30));
     }
 
-    @SimulatedTest(nodes = 5, seeds = 5)
-    void aShortSplitDoublesNothing(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(5);
+    @Seeded(5)
+    void aShortSplitDoublesNothing(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(5).seed(seed)).begin(5);
         shards.clusters.isolate(3, 4).run(ofSeconds(12)).heal().run(ofSeconds(40));
         shards.assertSettlesWithoutFaults(LONG);
     }
 
-    @SimulatedTest(nodes = 5, seeds = 5)
-    void aDampedMemberKeepsItsPartitions(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder);
-        boolean byService = shards.clusters.seed() % 2 == 0;
+    @Seeded(5)
+    void aDampedMemberKeepsItsPartitions(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(5).seed(seed));
+        boolean byService = seed % 2 == 0;
         for (Cluster node : shards.clusters.clusters()) {
             shards.clusters.await(node.services().register(Service.of("web", 80)), LONG);
         }
@@ -138,26 +139,27 @@ class PartitionFailoverTest {
         shards.assertSettlesWithoutFaults(ofSeconds(2));
     }
 
-    @SimulatedTest(nodes = 5, seeds = 5)
-    void aKilledProcessIsReplacedAtOnce(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(5);
+    @Seeded(5)
+    void aKilledProcessIsReplacedAtOnce(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(5).seed(seed)).begin(5);
         shards.clusters.crash(4);
         shards.lose(4);
         shards.assertSettlesWithoutFaults(ofSeconds(2));
     }
 
-    @SimulatedTest(nodes = 4, seeds = 3)
-    void aMachineWithoutPowerIsReplacedAfterTheDelay(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(4, settings -> settings.failoverDelay(ofSeconds(30)));
+    @Seeded(3)
+    void aMachineWithoutPowerIsReplacedAfterTheDelay(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(4).seed(seed))
+                .begin(4, settings -> settings.failoverDelay(ofSeconds(30)));
         awaitVerdict(shards.clusters.powerOff(3), 3);
         shards.lose(3);
         assertTrue(shards.awaitSettled(ofSeconds(32)).compareTo(ofSeconds(29)) > 0);
     }
 
     /** Members without a delay take over from the paused member, but never from one that answers. */
-    @SimulatedTest(nodes = 5, seeds = 5)
-    void membersWithAndWithoutADelayHaveOneMap(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(3);
+    @Seeded(5)
+    void membersWithAndWithoutADelayHaveOneMap(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(5).seed(seed)).begin(3);
         for (int node = 3; node < 5; node++) {
             shards.clusters.cluster(node).seeds(Seeds.of("n0"));
             shards.start(node, settings -> settings.failoverDelay(Duration.ZERO));
@@ -177,9 +179,9 @@ class PartitionFailoverTest {
         shards.awaitSettled(ofSeconds(10));
     }
 
-    @SimulatedTest(nodes = 6, seeds = 3)
-    void oneCutLinkStopsNeitherATakeoverNorALeave(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(5);
+    @Seeded(3)
+    void oneCutLinkStopsNeitherATakeoverNorALeave(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(6).seed(seed)).begin(5);
         shards.clusters.cutLink(0, 1).crash(4);
         shards.lose(4);
         shards.assertSettlesWithoutFaults(ofSeconds(25));
@@ -189,23 +191,24 @@ class PartitionFailoverTest {
         shards.assertSettlesWithoutFaults(ofSeconds(1));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 3)
-    void aLeaveFindsACutLinkOnlyOnce(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(3);
+    @Seeded(3)
+    void aLeaveFindsACutLinkOnlyOnce(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(3).seed(seed)).begin(3);
         shards.clusters.cutLink(1, 2);
         assertLeaveCostsOneDeadLink(shards);
     }
 
-    @SimulatedTest(nodes = 9, seeds = 3)
-    void aLeaveFindsTheOnlyRelayBetweenTwoZones(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(9);
+    @Seeded(3)
+    void aLeaveFindsTheOnlyRelayBetweenTwoZones(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(9).seed(seed)).begin(9);
         shards.clusters.partition(List.of(0, 1), List.of(2, 3, 4, 5, 6, 7));
         assertLeaveCostsOneDeadLink(shards);
     }
 
-    @SimulatedTest(nodes = 3, seeds = 3)
-    void aDetourEndsWhenTheCutHeals(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(twoHoldersAndRelays(builder)).begin(2, settings -> settings.among("role", "shard"));
+    @Seeded(3)
+    void aDetourEndsWhenTheCutHeals(long seed) {
+        Shards shards = new Shards(twoHoldersAndRelays(SimulatedClusters.of(3).seed(seed)))
+                .begin(2, settings -> settings.among("role", "shard"));
         SimulatedClusters clusters = shards.clusters.cutLink(0, 1);
         var _ = clusters.cluster(1).tag("role", "spare");
         clusters.await(() -> shards.held.get(0).size() == Shards.COUNT, ofSeconds(14));
@@ -214,9 +217,10 @@ class PartitionFailoverTest {
         shards.assertSettlesWithoutFaults(ofSeconds(2));
     }
 
-    @SimulatedTest(nodes = 4, seeds = 6)
-    void aMoveWhoseRelayCrashesDoesNotTryTheCutLinkAgain(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = twoHoldersAndRelays(builder).start();
+    @Seeded(6)
+    void aMoveWhoseRelayCrashesDoesNotTryTheCutLinkAgain(long seed) {
+        SimulatedClusters clusters =
+                twoHoldersAndRelays(SimulatedClusters.of(4).seed(seed)).start();
         Set<Integer> arrived = new TreeSet<>();
         for (int node = 0; node < 2; node++) {
             clusters.cluster(node)
@@ -237,9 +241,10 @@ class PartitionFailoverTest {
     }
 
     /** n1 lacks its relay just while the gossip says that n0 is back. The relay runs no handoff. */
-    @SimulatedTest(nodes = 3, seeds = 5)
-    void aVerdictAcrossACutLinkEndsWhenTheRelayReturns(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(twoHoldersAndRelays(builder)).begin(2, settings -> settings.among("role", "shard"));
+    @Seeded(5)
+    void aVerdictAcrossACutLinkEndsWhenTheRelayReturns(long seed) {
+        Shards shards = new Shards(twoHoldersAndRelays(SimulatedClusters.of(3).seed(seed)))
+                .begin(2, settings -> settings.among("role", "shard"));
         SimulatedClusters clusters = shards.clusters.cutLink(0, 1).run(ofSeconds(30));
         clusters.pause(0).run(ofSeconds(12)).cutLink(1, 2).resume(0).run(Duration.ofMillis(1500));
         clusters.heal().cutLink(0, 1).run(ofSeconds(30));
@@ -250,9 +255,9 @@ class PartitionFailoverTest {
         return builder.together().tags(node -> Map.of("role", node < 2 ? "shard" : "relay"));
     }
 
-    @SimulatedTest(nodes = 5, seeds = 5)
-    void anHeirBehindACutLinkLearnsOfAMissedLeave(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(5);
+    @Seeded(5)
+    void anHeirBehindACutLinkLearnsOfAMissedLeave(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(5).seed(seed)).begin(5);
         SimulatedClusters clusters = shards.clusters.run(Duration.ofMinutes(1));
         clusters.isolate(2).after(Duration.ofMillis(900), () -> clusters.heal().cutLink(1, 2));
         assertLeaveCostsOneDeadLink(shards);
@@ -264,9 +269,10 @@ class PartitionFailoverTest {
         shards.assertSettlesWithoutFaults(ofSeconds(1));
     }
 
-    @SimulatedTest(nodes = 5, seeds = 5)
-    void aHolderThatMissedANewOwnerDoesNotWaitForAPausedBystander(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder.tags(node -> Map.of("role", node < 4 ? "shard" : "spare")))
+    @Seeded(5)
+    void aHolderThatMissedANewOwnerDoesNotWaitForAPausedBystander(long seed) {
+        Shards shards = new Shards(
+                        SimulatedClusters.of(5).seed(seed).tags(node -> Map.of("role", node < 4 ? "shard" : "spare")))
                 .begin(4, settings -> settings.among("role", "shard"));
         SimulatedClusters clusters = shards.clusters;
         clusters.await(clusters.cluster(4).join("n0"), LONG).orThrow();
@@ -277,10 +283,12 @@ class PartitionFailoverTest {
         clusters.await(() -> owner.mine().stream().noneMatch(shards.held.get(3)::contains), Duration.ofMillis(1500));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1)
-    void aStateThatTakesLongerThanARequestsTimeoutIsSentOnce(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters =
-                builder.network(Network.lan().withBandwidth(125_000)).start();
+    @Seeded
+    void aStateThatTakesLongerThanARequestsTimeoutIsSentOnce(long seed) {
+        SimulatedClusters clusters = SimulatedClusters.of(2)
+                .seed(seed)
+                .network(Network.lan().withBandwidth(125_000))
+                .start();
         byte[] state = new byte[1_600_000];
         Set<Integer> arrived = new TreeSet<>();
         clusters.cluster(0)
@@ -305,9 +313,9 @@ class PartitionFailoverTest {
         assertTrue(clusters.simulation().node(0).streamBytesSent() < 1.1 * arrived.size() * state.length);
     }
 
-    @SimulatedTest(nodes = 2, seeds = 2)
-    void aHandoffGoesOnAfterBothExecutorsHaveRejectedTasks(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(1);
+    @Seeded(2)
+    void aHandoffGoesOnAfterBothExecutorsHaveRejectedTasks(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(2).seed(seed)).begin(1);
         SimulatedClusters clusters = shards.clusters;
         clusters.await(clusters.cluster(1).join("n0"), LONG);
         clusters.rejectTasks(0, true).rejectTasks(1, true);

@@ -13,9 +13,8 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
-import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,31 +26,31 @@ import java.util.stream.Stream;
 
 /** How a handoff begins and ends, and who takes part. */
 class PartitionLifecycleTest {
-    @SimulatedTest(nodes = 3, seeds = 5)
-    void aNodeWithSeedsAcquiresNothingBeforeTheyHaveAnswered(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(2);
+    @Seeded(5)
+    void aNodeWithSeedsAcquiresNothingBeforeTheyHaveAnswered(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(3).seed(seed)).begin(2);
         shards.clusters.cluster(2).seeds(Seeds.of("n0"));
         shards.start(2);
         shards.assertSettlesWithoutFaults(ofSeconds(1));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1)
-    void theFirstNodeBeginsWhenItsSeedsHaveFailed(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder);
+    @Seeded
+    void theFirstNodeBeginsWhenItsSeedsHaveFailed(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(2).seed(seed));
         shards.clusters.crash(1).cluster(0).seeds(Seeds.of("n0", "n1"));
         shards.start(0);
         shards.assertSettlesWithoutFaults(ofSeconds(1));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 6)
-    void twoNewcomersThatMeetFirstAreNotTheCluster(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(1);
+    @Seeded(6)
+    void twoNewcomersThatMeetFirstAreNotTheCluster(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(3).seed(seed)).begin(1);
         SimulatedClusters clusters = shards.clusters.pause(0);
         clusters.cluster(1).seeds(Seeds.of("n0"));
         clusters.cluster(2).seeds(Seeds.of("n1"));
         shards.start(2);
         // The node in the middle may not have built its partitions yet.
-        boolean early = clusters.seed() % 2 == 0;
+        boolean early = seed % 2 == 0;
         if (early) {
             shards.start(1);
         }
@@ -62,9 +61,9 @@ class PartitionLifecycleTest {
         shards.assertSettlesWithoutFaults(ofSeconds(5));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 2)
-    void aHoldLastsUntilTheSeedsThatFollowItHaveAnswered(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(1);
+    @Seeded(2)
+    void aHoldLastsUntilTheSeedsThatFollowItHaveAnswered(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(2).seed(seed)).begin(1);
         Cluster late = shards.clusters.cluster(1);
         Cluster.Subscription hold = Partitions.lifecycle(late).hold();
         shards.start(1);
@@ -74,9 +73,9 @@ class PartitionLifecycleTest {
         shards.assertSettlesWithoutFaults(ofSeconds(1));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 3)
-    void closingThePartitionsAndThenTheNodeHandsOver(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(3);
+    @Seeded(3)
+    void closingThePartitionsAndThenTheNodeHandsOver(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(3).seed(seed)).begin(3);
         Partitions closing = shards.maps.remove(2);
         closing.close();
         shards.clusters.cluster(2).close();
@@ -85,9 +84,9 @@ class PartitionLifecycleTest {
         shards.assertSettlesWithoutFaults(ofSeconds(2));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 2)
-    void aClosedHandoffLeavesOnlyItsOwnMapAndCanComeBack(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(2);
+    @Seeded(2)
+    void aClosedHandoffLeavesOnlyItsOwnMapAndCanComeBack(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(2).seed(seed)).begin(2);
         Partitions other = shards.clusters.cluster(0).partitions().name("other").build();
         shards.maps.remove(1).close();
         shards.assertSettlesWithoutFaults(ofSeconds(2));
@@ -101,17 +100,17 @@ class PartitionLifecycleTest {
         assertEquals(Map.of("a", "b"), shards.clusters.cluster(1).self().tags());
     }
 
-    @SimulatedTest(nodes = 2, seeds = 2)
-    void aSuccessorOnTheSameNodeGetsTheStates(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(2);
+    @Seeded(2)
+    void aSuccessorOnTheSameNodeGetsTheStates(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(2).seed(seed)).begin(2);
         shards.maps.get(1).close();
         shards.start(1);
         shards.assertSettlesWithoutFaults(ofSeconds(2));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 2)
-    void aNodeCanHandOverAndStayAMember(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(2);
+    @Seeded(2)
+    void aNodeCanHandOverAndStayAMember(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(2).seed(seed)).begin(2);
         shards.maps.remove(1);
         shards.clusters.await(Partitions.lifecycle(shards.clusters.cluster(1)).handOver(), ofSeconds(2));
         assertEquals(Set.of(), shards.held.get(1));
@@ -122,9 +121,9 @@ class PartitionLifecycleTest {
                 shards.clusters.cluster(0).member("n1").orElseThrow().status());
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void theLastMembersLeaveWaitsForOnRelease(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(1);
+    @Seeded
+    void theLastMembersLeaveWaitsForOnRelease(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(1).seed(seed)).begin(1);
         SimulatedClusters clusters = shards.clusters.delayTasks(0, ofSeconds(8));
         CompletableFuture<Void> left = clusters.cluster(0).leave();
         clusters.run(ofSeconds(7));
@@ -133,9 +132,9 @@ class PartitionLifecycleTest {
         assertEquals(Set.of(), shards.held.get(0));
     }
 
-    @SimulatedTest(nodes = 4, seeds = 4)
-    void membersThatEnterAnEmptyMapTogetherShareItsPartitions(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder.together());
+    @Seeded(4)
+    void membersThatEnterAnEmptyMapTogetherShareItsPartitions(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(4).seed(seed).together());
         for (int node = 0; node < 3; node++) {
             shards.start(node, settings -> settings.among("role", "shard"));
         }
@@ -146,9 +145,9 @@ class PartitionLifecycleTest {
         shards.assertSettlesWithoutFaults(ofSeconds(3));
     }
 
-    @SimulatedTest(nodes = 4, seeds = 4)
-    void membersThatAddTheTagAndBuildTogetherShareThePartitions(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder.together());
+    @Seeded(4)
+    void membersThatAddTheTagAndBuildTogetherShareThePartitions(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(4).seed(seed).together());
         shards.clusters.run(ofSeconds(5));
         for (int node = 0; node < 3; node++) {
             var _ = shards.clusters.cluster(node).tag("role", "shard");
@@ -160,9 +159,9 @@ class PartitionLifecycleTest {
         shards.assertSettlesWithoutFaults(ofSeconds(3));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 2)
-    void aHandoffWithItsOwnExecutorDoesNotWaitForThatOfTheNode(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder.together());
+    @Seeded(2)
+    void aHandoffWithItsOwnExecutorDoesNotWaitForThatOfTheNode(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(3).seed(seed).together());
         SimulatedClusters clusters = shards.clusters;
         shards.start(0, settings -> settings.among("role", "shard").executor(clusters.scheduler(0)));
         shards.start(1, settings -> settings.among("role", "shard").executor(clusters.scheduler(1)));
@@ -179,9 +178,9 @@ class PartitionLifecycleTest {
         assertEquals(List.of(), shards.faults);
     }
 
-    @SimulatedTest(nodes = 2, seeds = 2)
-    void aBusyHeirAcquiresBeforeItServesItsBacklog(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder);
+    @Seeded(2)
+    void aBusyHeirAcquiresBeforeItServesItsBacklog(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(2).seed(seed));
         List<Integer> heldAtRequests = new ArrayList<>();
         shards.begin(
                 2,
@@ -201,9 +200,9 @@ class PartitionLifecycleTest {
         assertEquals(List.of(COUNT), heldAtRequests);
     }
 
-    @SimulatedTest(nodes = 2, seeds = 3)
-    void aLeaverWaitsForAnHeirThatIsOnlyPaused(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(2);
+    @Seeded(3)
+    void aLeaverWaitsForAnHeirThatIsOnlyPaused(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(2).seed(seed)).begin(2);
         SimulatedClusters clusters = shards.clusters.pause(1);
         clusters.await(() -> shards.maps.get(0).map().members().size() == 1, LONG);
         shards.maps.remove(0);
@@ -212,9 +211,9 @@ class PartitionLifecycleTest {
         shards.assertSettlesWithoutFaults(ofSeconds(1));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 2)
-    void aWarningNamesAnOwnerThatRunsNoHandoff(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder.together());
+    @Seeded(2)
+    void aWarningNamesAnOwnerThatRunsNoHandoff(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(3).seed(seed).together());
         Partitions first = shards.start(0);
         shards.start(1);
         shards.clusters.run(ofSeconds(10));
@@ -230,9 +229,9 @@ class PartitionLifecycleTest {
         assertEquals(List.of(), first.warnings());
     }
 
-    @SimulatedTest(nodes = 3, seeds = 3)
-    void stateFollowsAServiceFromItsLastInstanceToTheNext(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder);
+    @Seeded(3)
+    void stateFollowsAServiceFromItsLastInstanceToTheNext(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(3).seed(seed));
         SimulatedClusters clusters = shards.clusters;
         Partitions first = shards.start(0, settings -> settings.amongService("Orders"));
         assertTrue(first.warnings().get(0).endsWith("an instance of the service 'Orders'"), first.warnings()::toString);
@@ -251,9 +250,10 @@ class PartitionLifecycleTest {
         assertFalse(first.isMine("key"));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1)
-    void aCodecConvertsTheState(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.together().start();
+    @Seeded
+    void aCodecConvertsTheState(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(2).seed(seed).together().start();
         List<Optional<String>> states = new ArrayList<>();
         List<Partitions> both = clusters.clusters().stream()
                 .map(node -> node.partitions()

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -25,9 +26,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Partitions whose callbacks wait for a database, and whose states take time to travel. */
-class PartitionLoadTest {
+class PartitionLoadTest implements OneSeed {
     private final SimulatedClusters clusters =
-            SimulatedClusters.of(3).seed(1).callbackThreads().start();
+            SimulatedClusters.of(3).seed(seed()).callbackThreads().start();
     private final Map<Integer, Partitions> maps = new HashMap<>();
     private final Set<Integer> busy = new HashSet<>();
     private int count = 128;

@@ -7,12 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Seeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The times that the manual promises for partitions, with default settings. Each counts from its fault. */
 class PartitionTimesTest {
@@ -26,8 +25,7 @@ class PartitionTimesTest {
         pool = shards.clusters.run(ofMillis(seed * 1370 % 10_000));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @Seeded(4)
     void killedHolderIsReplacedWithinASecond(long seed) {
         start(5, seed);
         pool.crash(4);
@@ -35,8 +33,7 @@ class PartitionTimesTest {
         shards.assertSettlesWithoutFaults(ofSeconds(1));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @Seeded(4)
     void holderWithoutPowerIsReplacedAfter15To25Seconds(long seed) {
         start(5, seed);
         shards.lose(4);
@@ -46,16 +43,14 @@ class PartitionTimesTest {
         shards.assertSettlesWithoutFaults(ofSeconds(10));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @Seeded(4)
     void pauseJustShortOfTheFailoverDelayDoublesNothing(long seed) {
         start(5, seed);
         pool.pause(4).run(FAILOVER_DELAY.minusMillis(1)).resume(4).run(ofSeconds(30));
         shards.assertSettlesWithoutFaults(Duration.ZERO);
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @Seeded(4)
     void dampedHolderKeepsItsPartitionsBeyondTheFailoverDelay(long seed) {
         start(5, seed);
         for (int pause = 0; pause < 4; pause++) {
@@ -67,15 +62,13 @@ class PartitionTimesTest {
     }
 
     /** The smaller side has few members to confirm a suspicion, so its verdicts take longer. */
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @Seeded(4)
     void eachSideOfASplitHoldsAllPartitionsWithinAMinute(long seed) {
         start(5, seed);
         pool.isolate(3, 4).await(() -> heldBy(0, 1, 2) == Shards.COUNT && heldBy(3, 4) == Shards.COUNT, ofMinutes(1));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @Seeded(4)
     void oneHolderRemainsWithinFiveSecondsOfTheEndOfASplit(long seed) {
         start(5, seed);
         pool.isolate(3, 4).run(ofMinutes(2));
@@ -84,24 +77,21 @@ class PartitionTimesTest {
         shards.awaitSettled(ofSeconds(5));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @Seeded(4)
     void leaveHandsOverWithin14SecondsOfACutLink(long seed) {
         start(3, seed);
         pool.cutLink(1, 2);
         assertLeaveHandsOver(ofSeconds(14));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @Seeded(4)
     void leaveHandsOverWithinFourSecondsOfDroppedIdleConnections(long seed) {
         start(3, seed);
         pool.dropConnections(1);
         assertLeaveHandsOver(ofSeconds(4));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @Seeded(4)
     void ownerWithoutAHandoffIsNamedAfter15To25Seconds(long seed) {
         shards = new Shards(SimulatedClusters.of(3).seed(seed)).begin(2);
         pool = shards.clusters.run(ofMillis(seed * 3700 % 15_000));

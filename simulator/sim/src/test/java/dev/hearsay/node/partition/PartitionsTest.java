@@ -12,9 +12,9 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.partition.PartitionChange;
 import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,12 +43,12 @@ class PartitionsTest {
     /** Off while members may count as failed. */
     private boolean exclusive = true;
 
-    @SimulatedTest(nodes = 5, seeds = 50, loss = 0.05)
-    void afterLossSplitsAndFlappingThereIsOneMapAndOneHolder(SimulatedClustersBuilder builder) {
-        begin(builder.together(), 5);
+    @Seeded(50)
+    void afterLossSplitsAndFlappingThereIsOneMapAndOneHolder(long seed) {
+        begin(SimulatedClusters.of(5).seed(seed).loss(0.05).together(), 5);
         PartitionMap first = maps.get(0).map();
         exclusive = false;
-        Random random = new Random(clusters.seed());
+        Random random = new Random(seed);
         for (int fault = 0; fault < 5; fault++) {
             int node = random.nextInt(5);
             Duration time = Duration.ofMillis(random.nextInt(25_000));
@@ -68,9 +68,9 @@ class PartitionsTest {
         assertEquals(first, maps.get(0).map());
     }
 
-    @SimulatedTest(nodes = 4, seeds = 3)
-    void aMemberWithAnotherMapDoesNotStopATakeover(SimulatedClustersBuilder builder) {
-        begin(builder.together(), 4);
+    @Seeded(3)
+    void aMemberWithAnotherMapDoesNotStopATakeover(long seed) {
+        begin(SimulatedClusters.of(4).seed(seed).together(), 4);
         exclusive = false;
         // Another filter gives n2 a lastingly different map, as flap damping can.
         maps.get(2).close();
@@ -92,10 +92,10 @@ class PartitionsTest {
         }
     }
 
-    @SimulatedTest(nodes = 8, seeds = 50, loss = 0.05)
-    void overlappingJoinsAndLeavesLoseNoStateAndNeverHaveTwoHolders(SimulatedClustersBuilder builder) {
-        begin(builder, 4);
-        Random random = new Random(clusters.seed());
+    @Seeded(50)
+    void overlappingJoinsAndLeavesLoseNoStateAndNeverHaveTwoHolders(long seed) {
+        begin(SimulatedClusters.of(8).seed(seed).loss(0.05), 4);
+        Random random = new Random(seed);
         List<CompletableFuture<Void>> steps = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
             int joiner = 4 + i;
@@ -111,10 +111,10 @@ class PartitionsTest {
         awaitSettled(5);
     }
 
-    @SimulatedTest(nodes = 60, seeds = 1, loss = 0.01)
-    void aRollingReplacementInALargePoolLosesNoState(SimulatedClustersBuilder builder) {
+    @Seeded
+    void aRollingReplacementInALargePoolLosesNoState(long seed) {
         count = 1024;
-        begin(builder, 50);
+        begin(SimulatedClusters.of(60).seed(seed).loss(0.01), 50);
         for (int old = 1; old <= 10; old++) {
             clusters.await(clusters.cluster(49 + old).join("n0"), LONG).orThrow();
             start(49 + old);
@@ -125,9 +125,9 @@ class PartitionsTest {
         awaitSettled(50);
     }
 
-    @SimulatedTest(nodes = 4, seeds = 3)
-    void aSuspectKeepsItsPartitions(SimulatedClustersBuilder builder) {
-        begin(builder.together(), 4);
+    @Seeded(3)
+    void aSuspectKeepsItsPartitions(long seed) {
+        begin(SimulatedClusters.of(4).seed(seed).together(), 4);
         clusters.pause(3)
                 .await(
                         () -> clusters.cluster(0).member("n3").orElseThrow().status() == ClusterMember.Status.SUSPECT,
@@ -137,9 +137,9 @@ class PartitionsTest {
         assertEquals(0, releases);
     }
 
-    @SimulatedTest(nodes = 2, seeds = 5)
-    void aNodeThatStartedAloneGetsTheStateOfTheCluster(SimulatedClustersBuilder builder) {
-        begin(builder, 1);
+    @Seeded(5)
+    void aNodeThatStartedAloneGetsTheStateOfTheCluster(long seed) {
+        begin(SimulatedClusters.of(2).seed(seed), 1);
         clusters.run(Duration.ofSeconds(10));
         Map<Integer, String> states = new TreeMap<>();
         Partitions late = orders(1)
@@ -154,9 +154,9 @@ class PartitionsTest {
         assertEquals(tokens, states);
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1)
-    void aLeaverWorksOnUntilItsTimeIsUpIfNobodyTakesOver(SimulatedClustersBuilder builder) {
-        begin(builder, 1);
+    @Seeded
+    void aLeaverWorksOnUntilItsTimeIsUpIfNobodyTakesOver(long seed) {
+        begin(SimulatedClusters.of(2).seed(seed), 1);
         clusters.joinAll(LONG);
         orders(1)
                 .count(count + 1)
@@ -169,9 +169,9 @@ class PartitionsTest {
         assertEquals(Set.of(), held.get(0));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 5)
-    void allCanLeaveAtOnce(SimulatedClustersBuilder builder) {
-        begin(builder.together(), 3);
+    @Seeded(5)
+    void allCanLeaveAtOnce(long seed) {
+        begin(SimulatedClusters.of(3).seed(seed).together(), 3);
         List<CompletableFuture<Void>> left = maps.keySet().stream()
                 .map(node -> clusters.cluster(node).leave())
                 .toList();
@@ -179,9 +179,9 @@ class PartitionsTest {
         assertTrue(held.values().stream().allMatch(Set::isEmpty));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1)
-    void closingReleasesThePartitionsAndTheName(SimulatedClustersBuilder builder) {
-        begin(builder, 1);
+    @Seeded
+    void closingReleasesThePartitionsAndTheName(long seed) {
+        begin(SimulatedClusters.of(2).seed(seed), 1);
         Partitions.Builder second = orders(0).onAcquire((partition, state) -> {});
         assertTrue(assertThrows(IllegalStateException.class, second::build)
                 .toString()

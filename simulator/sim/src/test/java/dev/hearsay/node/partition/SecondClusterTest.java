@@ -10,12 +10,13 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -37,10 +38,11 @@ class SecondClusterTest {
 
     private SimulatedClusters clusters;
 
+    @Seeded(4)
     @ParameterizedTest
     @EnumSource
-    void partitionsSurviveAnUpdateWhileDnsListsOnlyTheNewMembers(Setup setup) {
-        for (int seed = 1; seed <= 4; seed++) {
+    void partitionsSurviveAnUpdateWhileDnsListsOnlyTheNewMembers(Setup setup, RandomSeeds seeds) {
+        for (long seed : seeds) {
             clusters = SimulatedClusters.of(4).seed(seed).start().dns(name -> List.of(0, 1));
             start(setup, "shop", 0, 1);
             clusters.run(MINUTE.multipliedBy(5)).dns(name -> List.of(2, 3));
@@ -60,49 +62,45 @@ class SecondClusterTest {
         }
     }
 
-    @Test
-    void partitionsSurviveARollingRestartWithASoleSeed() {
-        for (int seed = 1; seed <= 10; seed++) {
-            clusters = SimulatedClusters.of(2).seed(seed).start();
-            start(Setup.DEFAULTS, "n0", 0, 1);
-            clusters.run(ofSeconds(10));
-            order(OLD_ORDERS, 0, 1);
+    @Seeded(10)
+    void partitionsSurviveARollingRestartWithASoleSeed(long seed) {
+        clusters = SimulatedClusters.of(2).seed(seed).start();
+        start(Setup.DEFAULTS, "n0", 0, 1);
+        clusters.run(ofSeconds(10));
+        order(OLD_ORDERS, 0, 1);
 
-            stop(0);
-            clusters.run(ofMillis(100L * seed)).restart(0);
-            start(Setup.DEFAULTS, "n0", 0);
-            clusters.await(clusters.cluster(0).ready(), MINUTE);
-            stop(1);
+        stop(0);
+        clusters.run(ofMillis(100 + (seed - 1) % 10 * 100)).restart(0);
+        start(Setup.DEFAULTS, "n0", 0);
+        clusters.await(clusters.cluster(0).ready(), MINUTE);
+        stop(1);
 
-            assertOrders(OLD_ORDERS, 0);
-        }
+        assertOrders(OLD_ORDERS, 0);
     }
 
     /** The other member is still waiting for an answer to the retry that it began during the outage. */
-    @Test
-    void soleSeedThatRestartsJustAfterAnOutageIsFoundAgain() {
-        for (int seed = 1; seed <= 20; seed++) {
-            clusters = SimulatedClusters.of(2).seed(seed).bootstrapWaits().start();
-            start(Setup.DEFAULTS, "n0", 0, 1);
-            clusters.run(ofSeconds(10));
-            order(OLD_ORDERS, 0, 1);
+    @Seeded(20)
+    void soleSeedThatRestartsJustAfterAnOutageIsFoundAgain(long seed) {
+        clusters = SimulatedClusters.of(2).seed(seed).bootstrapWaits().start();
+        start(Setup.DEFAULTS, "n0", 0, 1);
+        clusters.run(ofSeconds(10));
+        order(OLD_ORDERS, 0, 1);
 
-            var report = clusters.isolate(0).cluster(0).shutdown();
-            clusters.run(ofMillis(10_000 + 200L * seed)).heal();
-            assertFalse(clusters.await(report, MINUTE).lostData());
-            clusters.run(ofMillis(10)).exit(0);
-            clusters.run(ofMillis(100)).restart(0);
-            start(Setup.DEFAULTS, "n0", 0);
-            clusters.await(clusters.cluster(0).ready(), MINUTE);
+        var report = clusters.isolate(0).cluster(0).shutdown();
+        clusters.run(ofMillis(10_200 + (seed - 1) % 20 * 200)).heal();
+        assertFalse(clusters.await(report, MINUTE).lostData());
+        clusters.run(ofMillis(10)).exit(0);
+        clusters.run(ofMillis(100)).restart(0);
+        start(Setup.DEFAULTS, "n0", 0);
+        clusters.await(clusters.cluster(0).ready(), MINUTE);
 
-            assertEquals(2, clusters.cluster(0).members().size(), "seed " + seed);
-            assertOrders(OLD_ORDERS, 0, 1);
-        }
+        assertEquals(2, clusters.cluster(0).members().size());
+        assertOrders(OLD_ORDERS, 0, 1);
     }
 
-    @Test
-    void lastMemberWaitsOnlyBrieflyForASilentSeed() {
-        clusters = SimulatedClusters.of(2).seed(1).start().powerOff(1);
+    @Seeded
+    void lastMemberWaitsOnlyBrieflyForASilentSeed(long seed) {
+        clusters = SimulatedClusters.of(2).seed(seed).start().powerOff(1);
         start(Setup.DEFAULTS, "n0,n1", 0);
         clusters.run(MINUTE);
 

@@ -5,14 +5,13 @@ import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.hearsay.api.Seeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A headless name under random splits, power losses and wrong answers. Each member's belief is checked every second. */
 @Tag("slow")
@@ -24,8 +23,7 @@ class CompleteListsTest {
     private List<Integer> answer = running;
     private SimulatedClusters clusters;
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @Seeded(4)
     void dropsEveryMemberThatHasStoppedAndNoneThatRuns(long seed) {
         running.addAll(PODS);
         clusters = SimulatedClusters.of(6)

@@ -10,6 +10,8 @@ import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.internal.UnlistedMembers;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** n0 to n2 are a cluster, n3 to n5 join later, and n6 and n7 only lend their names. */
-class EndedMembersTest {
+class EndedMembersTest implements OneSeed {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private SimulatedClusters pool;
@@ -43,7 +45,7 @@ class EndedMembersTest {
         "power, 30000, true"
     })
     void memberWhoseAddressIsTakenStaysEndedThroughDeploys(String end, int millisDown, boolean durable) {
-        start(1, durable);
+        start(seed(), durable);
         for (int node = 1; node <= 2; node++) {
             (end.equals("crash") ? pool.crash(node) : pool.powerOff(node)).run(ofMillis(millisDown));
             pool.restartAs(node, node + 5).seeds(Seeds.of("n0"));
@@ -62,7 +64,7 @@ class EndedMembersTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void refusalOutlastsTheAddressAndItsWitnesses(boolean durable) {
-        start(1, durable);
+        start(seed(), durable);
         pool.crash(1).run(MINUTE).crash(2).run(MINUTE);
         // The addresses vanish.
         pool.isolate(1, 2);
@@ -73,7 +75,7 @@ class EndedMembersTest {
 
     @Test
     void newcomerAsksAgainAtItsShutdownBecauseTheNameMayRunBeyondASplit() {
-        start(1, false);
+        start(seed(), false);
         pool.crash(1).run(MINUTE).isolate(1).restart(1);
         stop(2);
         deployThrice(0);
@@ -83,7 +85,7 @@ class EndedMembersTest {
 
     @Test
     void nameThatReturnsAndFallsSilentIsSilentAtNewcomers() {
-        start(1, false);
+        start(seed(), false);
         pool.crash(1).run(MINUTE).cluster(3).seeds(Seeds.of("n0"));
         pool.run(MINUTE).restart(1).seeds(Seeds.of("n0"));
         pool.run(MINUTE).isolate(1).run(MINUTE).cluster(4).seeds(Seeds.of("n3"));
@@ -95,7 +97,7 @@ class EndedMembersTest {
 
     @Test
     void oldRefusalDoesNotEndALaterSilence() {
-        start(1, false);
+        start(seed(), false);
         pool.crash(1).run(MINUTE).cluster(3).seeds(Seeds.of("n0"));
         pool.run(MINUTE).isolate(3).restart(1).seeds(Seeds.of("n0"));
         pool.run(MINUTE).powerOff(1).run(MINUTE).heal().run(MINUTE);
@@ -106,8 +108,7 @@ class EndedMembersTest {
     }
 
     /** Both processes are listed at one address, and either may be declared failed first. */
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @Seeded(6)
     void formerOwnerOfAnAddressDoesNotEndTheLaterOne(long seed) {
         start(seed, false);
         pool.powerOff(1).restartAs(1, 6).seeds(Seeds.of("n0"));
@@ -117,8 +118,7 @@ class EndedMembersTest {
         assertTrue(presence(0).absentees().contains("n6"));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @Seeded(5)
     void killedMemberIsNotExpectedToConfirmASuspicion(long seed) {
         start(seed, false);
         pool.powerOff(2).crash(1);

@@ -4,16 +4,19 @@ import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.api.ClusterMember.Status;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** n1 is paused for so long that the others stop gossiping to it. */
 class LongPauseTest {
+    @Seeded(5)
     @ParameterizedTest(name = "{0} members, power lost: {1}")
     @CsvSource({"3, false", "3, true", "12, false", "12, true"})
-    void resumedMemberSoonLearnsOfADeathThatItHasMissed(int members, boolean powerLost) {
-        for (int seed = 1; seed <= 5; seed++) {
+    void resumedMemberSoonLearnsOfADeathThatItHasMissed(int members, boolean powerLost, RandomSeeds seeds) {
+        for (long seed : seeds) {
             SimulatedClusters sim =
                     SimulatedClusters.of(members).seed(seed).together().start();
             sim.run(ofSeconds(60)).pause(1).run(ofSeconds(50));
@@ -22,7 +25,7 @@ class LongPauseTest {
             sim.resume(1).run(ofSeconds(10));
 
             assertEquals(
-                    Status.FAILED, sim.cluster(1).member("n2").orElseThrow().status(), "seed " + seed);
+                    Status.FAILED, sim.cluster(1).member("n2").orElseThrow().status());
             assertEquals(
                     members - 1,
                     sim.cluster(1).members().stream()

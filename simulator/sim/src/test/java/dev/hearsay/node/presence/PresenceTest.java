@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,10 +16,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** How n0 sees n1. n2 has yet to join. */
-class PresenceTest {
+class PresenceTest implements OneSeed {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    private final SimulatedClusters clusters = SimulatedClusters.of(3).seed(1).start();
+    private final SimulatedClusters clusters =
+            SimulatedClusters.of(3).seed(seed()).start();
     private final NodePresence presence = clusters.cluster(0).feature(NodePresence.class);
 
     @BeforeEach

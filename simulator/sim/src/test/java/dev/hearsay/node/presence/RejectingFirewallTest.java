@@ -12,6 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.UnconfirmedWriteException;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A firewall refuses connections as a machine does whose process has ended. */
-class RejectingFirewallTest {
+class RejectingFirewallTest implements OneSeed {
     private static final Duration MINUTE = ofMinutes(1);
 
     private SimulatedClusters pool;
@@ -41,7 +43,7 @@ class RejectingFirewallTest {
     @ParameterizedTest
     @CsvSource({"2, 1, 2", "3, 1, 3", "5, 2, 5", "20, 1, 20", "20, 10, 20", "3, 1, 2", "5, 2, 4"})
     void runningMemberNeverEnds(int members, int some, int end) {
-        start(members, 1);
+        start(members, seed());
         List<String> ended = new ArrayList<>();
         NodePresence presence = pool.cluster(0).feature(NodePresence.class);
         presence.onEnded(ended::add);
@@ -54,8 +56,7 @@ class RejectingFirewallTest {
         assertEquals(List.of(), ended);
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @Seeded(3)
     void memberThatOthersReachIsNotEvenSuspected(long seed) {
         start(5, seed);
         reject(2, 4);
@@ -68,7 +69,7 @@ class RejectingFirewallTest {
 
     @Test
     void memberThatIsCutOffCompletesNoWriteAndReportsItsLoss() {
-        start(3, 1);
+        start(3, seed());
         reject(1, 3);
         pool.run(ofMinutes(5));
         CompletableFuture<?> write =
@@ -82,21 +83,21 @@ class RejectingFirewallTest {
 
     @Test
     void crashBeyondASplitIsAnEndAfterIt() {
-        start(3, 1);
+        start(3, seed());
         pool.isolate(0).run(MINUTE).crash(1).crash(2).heal();
         assertTrue(isGone(1));
     }
 
     @Test
     void killOfAHungProcessIsAnEnd() {
-        start(3, 1);
+        start(3, seed());
         pool.pause(1).run(MINUTE).crash(1);
         assertTrue(isGone(1));
     }
 
     @Test
     void laterCrashOnThisSideIsStillAnEnd() {
-        start(3, 1);
+        start(3, seed());
         reject(2, 3);
         pool.run(MINUTE).crash(1).run(ofSeconds(5));
         assertTrue(isGone(1));
@@ -105,7 +106,7 @@ class RejectingFirewallTest {
 
     @Test
     void crashAfterTheRuleIsLiftedIsAnEnd() {
-        start(3, 1);
+        start(3, seed());
         reject(1, 3);
         pool.run(MINUTE).heal().run(MINUTE).crash(1).run(ofSeconds(5));
         assertTrue(isGone(1));
@@ -124,8 +125,7 @@ class RejectingFirewallTest {
         assertTrue(isGone(1));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @Seeded(5)
     void crashUnderPacketLossIsAnEnd(long seed) {
         start(3, seed);
         pool.loss(0.1).crash(1).run(ofSeconds(20)).loss(0);

@@ -14,8 +14,8 @@ import dev.hearsay.api.message.QuorumException;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +47,10 @@ class QuorumCallTest {
                 assertThrows(CompletionException.class, call::join).getCause());
     }
 
-    @SimulatedTest(nodes = 4, seeds = 3, together = true)
-    void firstRepliesCompleteTheCallAndASlowMemberStillGetsIt(SimulatedClusters clusters) {
+    @Seeded(3)
+    void firstRepliesCompleteTheCallAndASlowMemberStillGetsIt(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(4).seed(seed).together().start();
         Set<String> stored = store(clusters, 1, 2, 3);
         clusters.pause(2);
 
@@ -59,8 +61,10 @@ class QuorumCallTest {
         assertEquals(Set.copyOf(THREE), stored);
     }
 
-    @SimulatedTest(nodes = 4, seeds = 1, together = true)
-    void callFailsWithEachReasonOnceTooFewAreLeft(SimulatedClusters clusters) {
+    @Seeded
+    void callFailsWithEachReasonOnceTooFewAreLeft(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(4).seed(seed).together().start();
         clusters.cluster(1).onRequest(PUT, request -> {
             throw new IllegalStateException("disk full");
         });
@@ -74,8 +78,10 @@ class QuorumCallTest {
         assertTrue(failure.mayHaveTakenEffect());
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1, together = true)
-    void memberCountsOnceAndTooFewAreNotAsked(SimulatedClusters clusters) {
+    @Seeded
+    void memberCountsOnceAndTooFewAreNotAsked(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(2).seed(seed).together().start();
         Set<String> stored = store(clusters, 1);
 
         QuorumException failure = failureOf(clusters, clusters.cluster(0).request(List.of("n1", "n1"), 2, PUT, "v"));
@@ -87,8 +93,10 @@ class QuorumCallTest {
         assertThrows(IllegalArgumentException.class, () -> clusters.cluster(0).request(THREE, 0, PUT, "v"));
     }
 
-    @SimulatedTest(nodes = 4, seeds = 1, together = true)
-    void cancellingTellsEveryHandler(SimulatedClusters clusters) {
+    @Seeded
+    void cancellingTellsEveryHandler(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(4).seed(seed).together().start();
         List<Request<String>> open = new ArrayList<>();
         clusters.clusters()
                 .forEach(each -> each.onRequestAsync(PUT, request -> {
@@ -103,8 +111,10 @@ class QuorumCallTest {
         clusters.await(() -> open.stream().allMatch(Request::isCancelled), ofSeconds(1));
     }
 
-    @SimulatedTest(nodes = 5, seeds = 1, together = true)
-    void requestToAKeyReachesItsReplicasOnly(SimulatedClusters clusters) {
+    @Seeded
+    void requestToAKeyReachesItsReplicasOnly(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(5).seed(seed).together().start();
         Set<String> stored = store(clusters, 0, 1, 2, 3, 4);
         Partitions ring =
                 clusters.cluster(0).partitions().replicas(3).noLoadLimit().build();

@@ -11,6 +11,7 @@ import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.node.link.Connection;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -155,15 +156,13 @@ class RequestFaultsTest {
         assertEquals(3, pool.await(call, SOON).length);
     }
 
-    @Test
-    void linksThatCloseAllTheTimeLoseAndReorderNothing() {
-        for (int seed = 1; seed <= 20; seed++) {
-            assertEquals(chatter(seed), chatter(seed), "seed " + seed);
-        }
+    @Seeded(20)
+    void linksThatCloseAllTheTimeLoseAndReorderNothing(long seed) {
+        assertEquals(chatter(seed), chatter(seed));
     }
 
     /** Both sides send at about the idle timeout. Returns the links opened and the trace's hash. */
-    private static String chatter(int seed) {
+    private static String chatter(long seed) {
         SimulatedClusters pool = echoing(SimulatedClusters.of(2)
                 .seed(seed)
                 .network(Network.wan())
@@ -187,9 +186,9 @@ class RequestFaultsTest {
             pool.run(Duration.ofMillis(random.nextInt(700)));
         }
         calls.forEach(call -> pool.await(call, LONG));
-        assertEquals(sent, got, "seed " + seed);
-        assertTrue(stat(pool, 0, "links_opened") > 10, "seed " + seed);
-        assertEquals(0, stat(pool, 0, "links_failed"), "seed " + seed);
+        assertEquals(sent, got);
+        assertTrue(stat(pool, 0, "links_opened") > 10);
+        assertEquals(0, stat(pool, 0, "links_failed"));
         return stat(pool, 0, "links_opened") + " " + pool.simulation().traceHash();
     }
 

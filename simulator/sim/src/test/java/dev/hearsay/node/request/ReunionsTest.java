@@ -11,16 +11,13 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
-import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a member which returns answers no caller with what that caller has seen replaced. */
 class ReunionsTest {
@@ -54,8 +51,7 @@ class ReunionsTest {
             new Absence(true, 5, 60),
             new Absence(true, 16, 10));
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @Seeded(3)
     void returningMemberGivesNoStaleAnswer(long seed) {
         for (Absence absence : ABSENCES) {
             try (var clusters = SimulatedClusters.of(absence.members())
@@ -85,8 +81,10 @@ class ReunionsTest {
         }
     }
 
-    @SimulatedTest(nodes = 3, seeds = 3, together = true)
-    void heldMessagesKeepTheirOrder(SimulatedClusters clusters) {
+    @Seeded(3)
+    void heldMessagesKeepTheirOrder(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(3).seed(seed).together().start();
         List<String> heard = new ArrayList<>();
         clusters.cluster(1).onRequest(LIMIT, request -> String.valueOf(heard.add(request.payload())));
         clusters.isolate(1).run(ofSeconds(60)).heal().await(() -> isLive(clusters, "n1"), ofSeconds(90));
@@ -101,11 +99,15 @@ class ReunionsTest {
         assertEquals(sent, heard);
     }
 
-    @SimulatedTest(nodes = 3, seeds = 1)
-    void memberThatCannotCatchUpStillAnswers(SimulatedClustersBuilder builder) {
+    @Seeded
+    void memberThatCannotCatchUpStillAnswers(long seed) {
         List<StateConfig> states =
                 List.of(StateConfig.DEFAULTS, StateConfig.DEFAULTS.with(b -> b.maxEntries = 100), StateConfig.OFF);
-        try (var clusters = builder.stateOf(states::get).together().start()) {
+        try (var clusters = SimulatedClusters.of(3)
+                .seed(seed)
+                .stateOf(states::get)
+                .together()
+                .start()) {
             clusters.clusters().forEach(each -> each.onRequest(LIMIT, request -> "here"));
             clusters.isolate(0).run(ofSeconds(60));
             for (int i = 0; i < 300; i++) {
@@ -119,8 +121,10 @@ class ReunionsTest {
         }
     }
 
-    @SimulatedTest(nodes = 6, seeds = 3, together = true)
-    void dampedMemberAnswersAndHasACondition(SimulatedClusters clusters) {
+    @Seeded(3)
+    void dampedMemberAnswersAndHasACondition(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(6).seed(seed).together().start();
         serve(clusters.cluster(5));
         write(clusters, "new");
         for (int flap = 0;

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.QueryResult;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Test;
 
 /** A query ends when all who are still members have answered. */
 @SuppressWarnings("FutureReturnValueIgnored") // What comes of them is seen in the result.
@@ -38,25 +38,21 @@ class QueriesAndTheGoneTest {
         return result.took();
     }
 
-    @Test
-    void a_query_does_not_wait_for_a_member_that_leaves() {
-        for (int seed = 1; seed <= 10; seed++) {
-            Duration took = queryWhile(seed, clusters -> clusters.cluster(4).leave());
-            assertTrue(took.compareTo(Duration.ofSeconds(10)) < 0, "seed " + seed + ": " + took);
-        }
+    @Seeded(10)
+    void a_query_does_not_wait_for_a_member_that_leaves(long seed) {
+        Duration took = queryWhile(seed, clusters -> clusters.cluster(4).leave());
+        assertTrue(took.compareTo(Duration.ofSeconds(10)) < 0, took::toString);
     }
 
-    @Test
-    void nor_for_one_that_is_killed() {
-        for (int seed = 1; seed <= 10; seed++) {
-            Duration took = queryWhile(seed, clusters -> clusters.crash(4));
-            assertTrue(took.compareTo(MINUTE) < 0, "seed " + seed + ": " + took);
-        }
+    @Seeded(10)
+    void nor_for_one_that_is_killed(long seed) {
+        Duration took = queryWhile(seed, clusters -> clusters.crash(4));
+        assertTrue(took.compareTo(MINUTE) < 0, took::toString);
     }
 
-    @Test
-    void nor_for_one_that_an_operator_gives_up() {
-        Duration took = queryWhile(1, clusters -> {
+    @Seeded
+    void nor_for_one_that_an_operator_gives_up(long seed) {
+        Duration took = queryWhile(seed, clusters -> {
             clusters.crash(4);
             Cluster first = clusters.cluster(0);
             clusters.await(

@@ -10,6 +10,9 @@ import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.api.service.Services;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What n0 finds when it has lost all other members. */
-class CutOffServicesTest {
+class CutOffServicesTest implements OneSeed {
     private SimulatedClusters pool;
     private Services caller;
 
@@ -46,28 +49,31 @@ class CutOffServicesTest {
         return members(caller.instances("web"));
     }
 
+    @Seeded
     @ParameterizedTest
-    @CsvSource({"3,1", "3,2", "3,3", "3,4", "3,5", "3,6", "4,1", "4,2", "8,1"})
-    void aWatcherNeverHearsAnEmptyListFromTheCutToItsEnd(int size, long seed) {
-        start(size, seed, 1);
-        List<List<String>> heard = new ArrayList<>();
-        caller.watch("web", instances -> heard.add(members(instances)));
+    @CsvSource({"3, 6", "4, 2", "8, 1"})
+    void aWatcherNeverHearsAnEmptyListFromTheCutToItsEnd(int size, int runs, RandomSeeds seeds) {
+        for (long seed : seeds.withCount(runs)) {
+            start(size, seed, 1);
+            List<List<String>> heard = new ArrayList<>();
+            caller.watch("web", instances -> heard.add(members(instances)));
 
-        pool.isolate(0).run(ofMinutes(5));
-        assertEquals(List.of("web"), caller.names());
-        assertEquals("n1", caller.roundRobin("web").orElseThrow().member());
-        assertEquals("n1", caller.random("web").orElseThrow().member());
-        assertEquals(List.of("n1"), members(caller.candidates("web")));
-        assertEquals(List.of(), caller.allInstances("web"));
+            pool.isolate(0).run(ofMinutes(5));
+            assertEquals(List.of("web"), caller.names());
+            assertEquals("n1", caller.roundRobin("web").orElseThrow().member());
+            assertEquals("n1", caller.random("web").orElseThrow().member());
+            assertEquals(List.of("n1"), members(caller.candidates("web")));
+            assertEquals(List.of(), caller.allInstances("web"));
 
-        pool.heal().run(ofMinutes(3));
-        assertEquals(List.of("n1"), members(caller.allInstances("web")));
-        assertEquals(List.of(List.of("n1")), heard);
+            pool.heal().run(ofMinutes(3));
+            assertEquals(List.of("n1"), members(caller.allInstances("web")));
+            assertEquals(List.of(List.of("n1")), heard);
+        }
     }
 
     @Test
     void callsDoNotGatherOnTheMemberThatFailsLast() {
-        start(6, 1, IntStream.range(1, 6).toArray());
+        start(6, seed(), IntStream.range(1, 6).toArray());
         List<Integer> sizes = new ArrayList<>();
         caller.watch("web", instances -> sizes.add(instances.size()));
         pool.isolate(0).run(ofMinutes(5));
@@ -76,7 +82,7 @@ class CutOffServicesTest {
 
     @Test
     void anOwnHealthyInstanceGetsAllCalls() {
-        start(3, 1, 0, 1, 2);
+        start(3, seed(), 0, 1, 2);
         pool.isolate(0).run(ofMinutes(1));
         assertEquals(List.of("n0"), found());
         pool.await(caller.beginMaintenance("web", ""), ofSeconds(1));
@@ -85,7 +91,7 @@ class CutOffServicesTest {
 
     @Test
     void crashIsNotDoubtedBecauseTheLastOtherMemberLeaves() {
-        start(3, 1, 1);
+        start(3, seed(), 1);
         pool.crash(1).run(ofSeconds(1));
         pool.await(pool.terminate(2), ofSeconds(30));
         pool.run(ofMinutes(1));
@@ -97,27 +103,30 @@ class CutOffServicesTest {
                         .toList());
     }
 
+    @Seeded
     @ParameterizedTest
-    @CsvSource({"3,1", "3,2", "3,3", "4,1", "4,2", "4,3"})
-    void aForcedLeaveIsNoSignOfContact(int size, long seed) {
-        start(size, seed, 1);
-        pool.isolate(0);
-        pool.await(() -> !caller.allInstances("web").iterator().hasNext(), ofMinutes(1));
-        var _ = pool.cluster(0).forceLeave("n2", false);
-        pool.run(ofMinutes(2));
-        assertEquals(List.of("n1"), found());
+    @CsvSource({"3, 3", "4, 3"})
+    void aForcedLeaveIsNoSignOfContact(int size, int runs, RandomSeeds seeds) {
+        for (long seed : seeds.withCount(runs)) {
+            start(size, seed, 1);
+            pool.isolate(0);
+            pool.await(() -> !caller.allInstances("web").iterator().hasNext(), ofMinutes(1));
+            var _ = pool.cluster(0).forceLeave("n2", false);
+            pool.run(ofMinutes(2));
+            assertEquals(List.of("n1"), found());
+        }
     }
 
     @Test
     void anEarlierFailureIsNotDoubted() {
-        start(4, 1, 1, 2);
+        start(4, seed(), 1, 2);
         pool.crash(1).run(ofMinutes(1)).isolate(0).run(ofMinutes(2));
         assertEquals(List.of("n2"), found());
     }
 
     @Test
     void aMemberThatDiedDuringTheCutIsDroppedAfterIt() {
-        start(4, 1, 1);
+        start(4, seed(), 1);
         pool.isolate(0).run(ofMinutes(2)).crash(1).run(ofMinutes(1));
         assertEquals(List.of("n1"), found());
         pool.heal().run(ofMinutes(3));
@@ -127,7 +136,7 @@ class CutOffServicesTest {
 
     @Test
     void aForcedLeaveEndsTheDoubt() {
-        start(3, 1, 1);
+        start(3, seed(), 1);
         pool.crash(1).crash(2).run(ofMinutes(1));
         assertFalse(found().isEmpty());
         pool.await(pool.cluster(0).forceLeave("n1", false), ofSeconds(30));
@@ -136,7 +145,7 @@ class CutOffServicesTest {
 
     @Test
     void theSurvivorOfAPairTakesTheFailureForReal() {
-        start(2, 1, 1);
+        start(2, seed(), 1);
         pool.crash(1).run(ofSeconds(30));
         assertTrue(caller.roundRobin("web").isEmpty());
     }

@@ -20,6 +20,7 @@ import dev.hearsay.api.service.Services;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateOverrun;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,14 +31,14 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Services within the leases and limits of shared state. n1 offers one. */
-class ServiceFactsTest {
+class ServiceFactsTest implements OneSeed {
     private SimulatedClusters pool;
     private Services services;
     private State state;
 
     private void start(Consumer<StateConfig.Changes> changes) {
         pool = SimulatedClusters.of(3)
-                .seed(1)
+                .seed(seed())
                 .state(StateConfig.DEFAULTS.with(changes))
                 .together()
                 .start();

@@ -18,8 +18,9 @@ import dev.hearsay.api.service.Registration;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.api.service.Services;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,11 +39,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Services in virtual time. Members offer them, and n0 looks them up. */
-class ServicesTest {
+class ServicesTest implements OneSeed {
     private static final Service WEB = Service.of("web", 8080);
 
     private final SimulatedClusters pool =
-            SimulatedClusters.of(4).seed(1).together().start();
+            SimulatedClusters.of(4).seed(seed()).together().start();
 
     private Services at(int member) {
         return pool.cluster(member).services();
@@ -251,10 +252,12 @@ class ServicesTest {
         assertEquals(List.of("n1"), healthy());
     }
 
-    @SimulatedTest(nodes = 5, seeds = 10, loss = 0.05)
-    void afterFaultsAllListExactlyWhatIsRegistered(SimulatedClusters clusters) {
+    @Seeded(10)
+    void afterFaultsAllListExactlyWhatIsRegistered(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(5).seed(seed).loss(0.05).start();
         clusters.joinAll(ofSeconds(60));
-        Random random = new Random(clusters.seed());
+        Random random = new Random(seed);
         for (int step = 0; step < 60; step++) {
             int member = random.nextInt(5);
             Services services = clusters.cluster(member).services();

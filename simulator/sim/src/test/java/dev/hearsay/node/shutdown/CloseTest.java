@@ -12,9 +12,8 @@ import dev.hearsay.api.Seeds;
 import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.api.internal.LocalState;
 import dev.hearsay.node.partition.Shards;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
-import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,9 +38,9 @@ class CloseTest {
         return cluster.gracefulLeave().report().orElseThrow();
     }
 
-    @SimulatedTest(nodes = 4, seeds = 10)
-    void membersThatCloseInTurnPassEveryStateOn(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(4);
+    @Seeded(10)
+    void membersThatCloseInTurnPassEveryStateOn(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(4).seed(seed)).begin(4);
 
         for (int node = 3; node > 0; node--) {
             assertFalse(close(shards, node, ofSeconds(1)).lostData());
@@ -55,9 +54,9 @@ class CloseTest {
         assertTrue(close(shards, 0, ofSeconds(2)).lastMember());
     }
 
-    @SimulatedTest(nodes = 3, seeds = 10)
-    void aMemberThatReturnsUnderItsNameOwnsPartitionsAgain(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(3);
+    @Seeded(10)
+    void aMemberThatReturnsUnderItsNameOwnsPartitionsAgain(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(3).seed(seed)).begin(3);
 
         close(shards, 2, ofSeconds(1));
         shards.clusters.restart(2);
@@ -67,9 +66,9 @@ class CloseTest {
         shards.assertSettlesWithoutFaults(ofSeconds(5));
     }
 
-    @SimulatedTest(nodes = 4, seeds = 10)
-    void closingAllMembersAtOnceIsNoLoss(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(4);
+    @Seeded(10)
+    void closingAllMembersAtOnceIsNoLoss(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(4).seed(seed)).begin(4);
         List<Cluster> all = shards.clusters.clusters();
 
         all.forEach(Cluster::close);
@@ -79,9 +78,9 @@ class CloseTest {
         }
     }
 
-    @SimulatedTest(nodes = 2, seeds = 3)
-    void aHungSuccessorCostsTheStatesAndTheReportSaysSo(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(2);
+    @Seeded(3)
+    void aHungSuccessorCostsTheStatesAndTheReportSaysSo(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(2).seed(seed)).begin(2);
         int held = shards.held.get(1).size();
         shards.clusters.pause(0);
 
@@ -91,9 +90,9 @@ class CloseTest {
         assertEquals(held, report.lostPartitionStates());
     }
 
-    @SimulatedTest(nodes = 2, seeds = 3)
-    void partitionsThatWereClosedFirstKeepTheTimeoutAndCountInTheReport(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(2);
+    @Seeded(3)
+    void partitionsThatWereClosedFirstKeepTheTimeoutAndCountInTheReport(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(2).seed(seed)).begin(2);
         int held = shards.held.get(1).size();
         shards.clusters.pause(0).cluster(1).gracefulLeave().timeout(PROMISED);
         shards.maps.get(1).close();
@@ -104,9 +103,9 @@ class CloseTest {
         assertEquals(held, report.lostPartitionStates());
     }
 
-    @SimulatedTest(nodes = 3, seeds = 10)
-    void theStatesGoAroundABrokenLink(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(3);
+    @Seeded(10)
+    void theStatesGoAroundABrokenLink(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(3).seed(seed)).begin(3);
         shards.clusters.cutLink(1, 2);
 
         assertFalse(close(shards, 2, DEFAULT_TIMEOUT).lostData());
@@ -114,14 +113,16 @@ class CloseTest {
         shards.assertSettlesWithoutFaults(ofSeconds(5));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 5)
-    void theWritesOutlastAPauseOfTheOnlySuccessor(SimulatedClustersBuilder builder) {
-        assertWriteOutlastsPause(builder.seeds(0, 1).start().run(ofSeconds(10)), ofSeconds(20));
+    @Seeded(5)
+    void theWritesOutlastAPauseOfTheOnlySuccessor(long seed) {
+        assertWriteOutlastsPause(
+                SimulatedClusters.of(2).seed(seed).seeds(0, 1).start().run(ofSeconds(10)), ofSeconds(20));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 3)
-    void aLongerShutdownTimeoutGivesTheWritesMoreTime(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.seeds(0, 1).start().run(ofSeconds(10));
+    @Seeded(3)
+    void aLongerShutdownTimeoutGivesTheWritesMoreTime(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(2).seed(seed).seeds(0, 1).start().run(ofSeconds(10));
         clusters.cluster(1).gracefulLeave().timeout(ofSeconds(60));
 
         assertWriteOutlastsPause(clusters, ofSeconds(50));
@@ -140,10 +141,14 @@ class CloseTest {
                 value, clusters.cluster(0).state().map("orders", Codec.TEXT).get("last"));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 5)
-    void aNewcomerThatIsStillJoiningGetsTheOnlyCopy(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters =
-                builder.seeds(0, 1, 2).start().run(ofSeconds(10)).crash(2);
+    @Seeded(5)
+    void aNewcomerThatIsStillJoiningGetsTheOnlyCopy(long seed) {
+        SimulatedClusters clusters = SimulatedClusters.of(3)
+                .seed(seed)
+                .seeds(0, 1, 2)
+                .start()
+                .run(ofSeconds(10))
+                .crash(2);
         write(clusters, 1).await(clusters.terminate(1), PROMISED);
         Cluster last = clusters.run(ofSeconds(60)).cluster(0);
         Cluster newcomer = clusters.restart(2);
@@ -159,9 +164,10 @@ class CloseTest {
         assertEquals("paid", newcomer.state().map("orders", Codec.TEXT).get("last"));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 5)
-    void aCrashedMembersWriteOutlastsAnOutageOfTheOnlySuccessor(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.seeds(0, 1, 2).start().run(ofSeconds(10));
+    @Seeded(5)
+    void aCrashedMembersWriteOutlastsAnOutageOfTheOnlySuccessor(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(3).seed(seed).seeds(0, 1, 2).start().run(ofSeconds(10));
         clusters.isolate(2);
         write(clusters, 1).crash(1);
         Cluster last = clusters.run(ofSeconds(30)).cluster(0);
@@ -183,9 +189,10 @@ class CloseTest {
         return clusters.run(ofSeconds(2));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 3)
-    void aSuccessorThatStaysHungCostsTheWritesAndTheReportSaysSo(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.seeds(0, 1).start().run(ofSeconds(10));
+    @Seeded(3)
+    void aSuccessorThatStaysHungCostsTheWritesAndTheReportSaysSo(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(2).seed(seed).seeds(0, 1).start().run(ofSeconds(10));
         Cluster cluster = clusters.pause(0).cluster(1);
         var _ = cluster.state().map("orders", Codec.TEXT).put("last", "paid");
 
@@ -194,9 +201,10 @@ class CloseTest {
         assertTrue(awaitReport(clusters, cluster, DEFAULT_TIMEOUT).lostData());
     }
 
-    @SimulatedTest(nodes = 2, seeds = 3)
-    void aPublishOutlastsAPauseOfItsSubscriber(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.seeds(0, 1).start().run(ofSeconds(10));
+    @Seeded(3)
+    void aPublishOutlastsAPauseOfItsSubscriber(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(2).seed(seed).seeds(0, 1).start().run(ofSeconds(10));
         clusters.cluster(0).topic("orders", Codec.TEXT).subscribe(message -> {});
         Cluster cluster = clusters.run(ofSeconds(2)).pause(0).cluster(1);
         CompletableFuture<Void> published = cluster.topic("orders", Codec.TEXT).publish("paid");
@@ -207,9 +215,9 @@ class CloseTest {
         clusters.await(published, ofSeconds(2));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 10)
-    void waitingForAHungOwnerLeavesTimeForTheWrites(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(3);
+    @Seeded(10)
+    void waitingForAHungOwnerLeavesTimeForTheWrites(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(3).seed(seed)).begin(3);
         shards.clusters.pause(1);
         var _ = shards.clusters.cluster(2).state().map("orders", Codec.TEXT).put("last", "paid");
 
@@ -220,9 +228,9 @@ class CloseTest {
                 shards.clusters.cluster(0).state().map("orders", Codec.TEXT).get("last"));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 3)
-    void theLastOwnerAsksItsSeedsBeforeItDiscardsAState(SimulatedClustersBuilder builder) {
-        Shards shards = new Shards(builder).begin(1);
+    @Seeded(3)
+    void theLastOwnerAsksItsSeedsBeforeItDiscardsAState(long seed) {
+        Shards shards = new Shards(SimulatedClusters.of(2).seed(seed)).begin(1);
         SimulatedClusters clusters = shards.clusters;
         List<Integer> listed = new ArrayList<>(List.of(0));
         clusters.dns(name -> listed);
@@ -244,9 +252,10 @@ class CloseTest {
         assertEquals(0, report.lostPartitionStates());
     }
 
-    @SimulatedTest(nodes = 5, seeds = 6)
-    void oneSideOfASplitReportsTheWritesThatItTakesWithIt(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.seeds(0, 1, 2, 3, 4).start().run(ofSeconds(30));
+    @Seeded(6)
+    void oneSideOfASplitReportsTheWritesThatItTakesWithIt(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(5).seed(seed).seeds(0, 1, 2, 3, 4).start().run(ofSeconds(30));
         clusters.partition(List.of(0, 1), List.of(2, 3, 4)).run(ofSeconds(60));
         clusters.cluster(0)
                 .state()
@@ -256,15 +265,16 @@ class CloseTest {
         List<Cluster> side = clusters.run(ofSeconds(10)).clusters().subList(0, 2);
 
         side.get(0).close();
-        clusters.run(ofSeconds(clusters.seed() % 2 == 0 ? 0 : 30));
+        clusters.run(ofSeconds(seed % 2 == 0 ? 0 : 30));
         side.get(1).close();
 
         assertTrue(awaitReport(clusters, side.get(1), DEFAULT_TIMEOUT).lostData());
     }
 
-    @SimulatedTest(nodes = 3, seeds = 3)
-    void aCrashedMemberIsNoReasonForAnAlarm(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.seeds(0, 1, 2).start().run(ofSeconds(10));
+    @Seeded(3)
+    void aCrashedMemberIsNoReasonForAnAlarm(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(3).seed(seed).seeds(0, 1, 2).start().run(ofSeconds(10));
         clusters.cluster(0)
                 .state()
                 .map("orders", Codec.TEXT)

@@ -14,6 +14,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.GracefulLeave.WhenLate;
 import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -25,12 +26,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Neither a pause nor one map's own timeout keeps a member from handing over its state before SIGKILL. */
-class DefaultDeadlinesTest {
+class DefaultDeadlinesTest implements OneSeed {
     private static final Duration KILL = ofSeconds(30);
     private static final Duration HANG = ofHours(1);
 
     private final SimulatedClusters pool =
-            SimulatedClusters.of(2).seed(1).callbackThreads().start().joinAll(ofMinutes(1));
+            SimulatedClusters.of(2).seed(seed()).callbackThreads().start().joinAll(ofMinutes(1));
     private final Cluster leaver = pool.cluster(1);
 
     @AfterEach

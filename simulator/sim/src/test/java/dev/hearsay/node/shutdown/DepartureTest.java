@@ -17,6 +17,7 @@ import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -39,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member finishes or hands on what it has accepted, however it leaves. In each test n1 leaves. */
 @SuppressWarnings("FutureReturnValueIgnored") // The effects are asserted.
-class DepartureTest {
+class DepartureTest implements OneSeed {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final RequestType<byte[], byte[]> WORK = RequestType.of("work");
 
@@ -50,7 +51,7 @@ class DepartureTest {
     }
 
     private final SimulatedClusters pool =
-            SimulatedClusters.of(5).seed(1).start().joinAll(MINUTE);
+            SimulatedClusters.of(5).seed(seed()).start().joinAll(MINUTE);
     private final Cluster leaver = pool.cluster(1);
     private final Map<String, Integer> outcomes = new TreeMap<>();
 

@@ -7,6 +7,8 @@ import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.State;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -23,19 +25,20 @@ class EarlyLeaveTest {
         return cluster.state().map("orders", Codec.TEXT);
     }
 
+    @Seeded(40)
     @ParameterizedTest
     @ValueSource(strings = {"n0", "n2,n0"})
-    void writeReachesTheSeed(String seeds) {
-        for (int seed = 1; seed <= 40; seed++) {
+    void writeReachesTheSeed(String addresses, RandomSeeds seeds) {
+        for (long seed : seeds) {
             SimulatedClusters pool = SimulatedClusters.of(3).seed(seed).start().powerOff(2);
             Cluster job = pool.cluster(1);
-            job.seeds(Seeds.of(seeds));
+            job.seeds(Seeds.of(addresses));
 
             pool.await(orders(job).put("k", "paid"), SOON);
-            pool.await(job.leave(), seeds.contains("n2") ? SILENT_SEED : SOON);
+            pool.await(job.leave(), addresses.contains("n2") ? SILENT_SEED : SOON);
             pool.crash(1).run(SOON);
 
-            assertEquals("paid", orders(pool.cluster(0)).get("k"), "seed " + seed);
+            assertEquals("paid", orders(pool.cluster(0)).get("k"));
         }
     }
 
@@ -47,29 +50,28 @@ class EarlyLeaveTest {
         pool.await(pool.cluster(1).leave(), SOON);
     }
 
-    @Test
-    void writeSurvivesTwoJobsThatMeetEachOtherFirst() {
-        for (int seed = 1; seed <= 20; seed++) {
-            SimulatedClusters pool = SimulatedClusters.of(3).seed(seed).start();
-            pool.pause(0).after(SOON, () -> pool.resume(0));
-            pool.cluster(1).seeds(Seeds.of("n0,n2"));
-            pool.cluster(2).seeds(Seeds.of("n0,n1"));
-            pool.await(orders(pool.cluster(1)).put("k", "paid"), SOON);
+    @Seeded(20)
+    void writeSurvivesTwoJobsThatMeetEachOtherFirst(long seed) {
+        SimulatedClusters pool = SimulatedClusters.of(3).seed(seed).start();
+        pool.pause(0).after(SOON, () -> pool.resume(0));
+        pool.cluster(1).seeds(Seeds.of("n0,n2"));
+        pool.cluster(2).seeds(Seeds.of("n0,n1"));
+        pool.await(orders(pool.cluster(1)).put("k", "paid"), SOON);
 
-            for (int job = 1; job <= 2; job++) {
-                pool.await(pool.cluster(job).leave(), SILENT_SEED);
-                pool.crash(job);
-            }
-            pool.run(SILENT_SEED);
-
-            assertEquals("paid", orders(pool.cluster(0)).get("k"), "seed " + seed);
+        for (int job = 1; job <= 2; job++) {
+            pool.await(pool.cluster(job).leave(), SILENT_SEED);
+            pool.crash(job);
         }
+        pool.run(SILENT_SEED);
+
+        assertEquals("paid", orders(pool.cluster(0)).get("k"));
     }
 
+    @Seeded(5)
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void memberThatStopsBeforeTheSeedsReplyIsListedAsLeft(boolean firstAttempt) {
-        for (int seed = 1; seed <= 5; seed++) {
+    void memberThatStopsBeforeTheSeedsReplyIsListedAsLeft(boolean firstAttempt, RandomSeeds seeds) {
+        for (long seed : seeds) {
             SimulatedClusters pool = SimulatedClusters.of(2)
                     .seed(seed)
                     .network(Network.fixed(Duration.ofMillis(100)))
@@ -86,7 +88,7 @@ class EarlyLeaveTest {
             pool.await(pool.cluster(1).shutdown(), SOON);
             pool.crash(1).run(SILENT_SEED);
 
-            assertEquals(Status.LEFT, other.member("n1").orElseThrow().status(), "seed " + seed);
+            assertEquals(Status.LEFT, other.member("n1").orElseThrow().status());
         }
     }
 }

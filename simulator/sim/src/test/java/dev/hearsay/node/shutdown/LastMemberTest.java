@@ -10,6 +10,9 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.ShutdownReport;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stopping a whole cluster reports no loss, but stopping one side of a split does. */
 @Tag("slow")
-class LastMemberTest {
+class LastMemberTest implements OneSeed {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private SimulatedClusters pool;
@@ -122,7 +125,7 @@ class LastMemberTest {
 
     @Test
     void newMemberOfALargeClusterLearnsOfAMemberThatIsCutOff() {
-        pool = SimulatedClusters.of(40).seed(1).start();
+        pool = SimulatedClusters.of(40).seed(seed()).start();
         pool.clusters().subList(0, 39).forEach(member -> member.seeds(Seeds.of("n0")));
         pool.run(ofSeconds(10)).isolate(1).run(MINUTE).cluster(39).seeds(Seeds.of("n0"));
 
@@ -194,10 +197,12 @@ class LastMemberTest {
         assertFalse(reportsLoss(0, 3));
     }
 
+    @Seeded(3)
     @ParameterizedTest
     @CsvSource({"true, true", "false, true", "false, false"})
-    void stoppingPartitionHoldersWithTheirFrontEndsIsNoError(boolean holdersDrain, boolean frontEndsDrain) {
-        for (int seed = 1; seed <= 3; seed++) {
+    void stoppingPartitionHoldersWithTheirFrontEndsIsNoError(
+            boolean holdersDrain, boolean frontEndsDrain, RandomSeeds seeds) {
+        for (long seed : seeds) {
             pool = SimulatedClusters.of(4)
                     .seed(seed)
                     .seeds(0)
@@ -220,13 +225,13 @@ class LastMemberTest {
             }
             pool.run(ofSeconds(5));
 
-            assertFalse(reportsLoss(100, 0, 1, 2, 3), "seed " + seed);
+            assertFalse(reportsLoss(100, 0, 1, 2, 3));
         }
     }
 
     @Test
     void drainingMemberDoesNotExcuseAFailedHandoff() {
-        pool = SimulatedClusters.of(2).seed(1).seeds(0).start().run(ofSeconds(5));
+        pool = SimulatedClusters.of(2).seed(seed()).seeds(0).start().run(ofSeconds(5));
         pool.cluster(0).gracefulLeave().drainPeriod(MINUTE);
         var _ = pool.cluster(0).shutdown();
         pool.run(ofSeconds(1)).isolate(1).cluster(1).gracefulLeave().timeout(ofSeconds(2));
@@ -243,7 +248,7 @@ class LastMemberTest {
     }
 
     private SimulatedClusters startThree(String seeds) {
-        pool = SimulatedClusters.of(4).seed(1).start();
+        pool = SimulatedClusters.of(4).seed(seed()).start();
         pool.clusters().subList(0, 3).forEach(member -> member.seeds(Seeds.of(seeds)));
         return pool.run(ofSeconds(10));
     }

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.ShutdownReport;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.HashMap;
 import java.util.List;
@@ -77,7 +79,7 @@ class LastSurvivorsTest {
         "30, true, 0.02, 3",
         "30, true, 0.02, 4"
     })
-    void theSurvivorGetsThePartitions(int members, boolean powerLoss, double packetLoss, int seed) {
+    void theSurvivorGetsThePartitions(int members, boolean powerLoss, double packetLoss, long seed) {
         try (SimulatedClusters sim = SimulatedClusters.of(members)
                 .seed(seed)
                 .seeds(0, 1, 2)
@@ -100,6 +102,13 @@ class LastSurvivorsTest {
             assertEquals(
                     Set.of("data"), partitions.stream().map(held.get(9)::get).collect(toSet()));
         }
+    }
+
+    @Seeded
+    @ParameterizedTest
+    @CsvSource({"20, false, 0", "60, true, 0", "30, true, 0.02"})
+    void theSurvivorGetsThePartitionsWithAnySeed(int members, boolean powerLoss, double packetLoss, RandomSeeds seeds) {
+        seeds.forEach(seed -> theSurvivorGetsThePartitions(members, powerLoss, packetLoss, seed));
     }
 
     private static Map<Integer, String> hold(Cluster member) {

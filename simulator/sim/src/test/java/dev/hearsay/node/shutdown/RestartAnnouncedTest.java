@@ -10,9 +10,8 @@ import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.QueryResult;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.HeartbeatConfig;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
-import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
@@ -27,8 +26,9 @@ class RestartAnnouncedTest {
     /** What the others have heard of the node since it began to stop. */
     private final Set<Kind> heard = EnumSet.noneOf(Kind.class);
 
-    @SimulatedTest(nodes = 8, seeds = 50)
-    void nobody_uses_it_at_once_and_nobody_has_called_it_failed_when_it_is_back(SimulatedClusters clusters) {
+    @Seeded(50)
+    void nobody_uses_it_at_once_and_nobody_has_called_it_failed_when_it_is_back(long seed) {
+        SimulatedClusters clusters = SimulatedClusters.of(8).seed(seed).start();
         stop(clusters);
         clusters.await(
                 () -> all(clusters, n0 -> n0.status() == Status.LEAVING && n0.restarting()), Duration.ofSeconds(1));
@@ -41,16 +41,18 @@ class RestartAnnouncedTest {
         assertEquals(EnumSet.of(Kind.UPDATED), heard);
     }
 
-    @SimulatedTest(nodes = 8, seeds = 50)
-    void whoever_does_not_come_back_has_failed_when_the_time_is_over_and_no_sooner(SimulatedClusters clusters) {
+    @Seeded(50)
+    void whoever_does_not_come_back_has_failed_when_the_time_is_over_and_no_sooner(long seed) {
+        SimulatedClusters clusters = SimulatedClusters.of(8).seed(seed).start();
         assertFailsAfterAMinute(clusters, SOON);
     }
 
-    @SimulatedTest(nodes = 8)
-    void nor_where_heartbeats_are_counted(SimulatedClustersBuilder builder) {
+    @Seeded(10)
+    void nor_where_heartbeats_are_counted(long seed) {
         HeartbeatConfig counted = HeartbeatConfig.DEFAULTS.withDetector(HeartbeatConfig.Detector.HEARTBEAT);
         Config config = Config.lan().toBuilder().heartbeats(counted).build();
-        assertFailsAfterAMinute(builder.config(config).start(), Duration.ofSeconds(30));
+        assertFailsAfterAMinute(
+                SimulatedClusters.of(8).seed(seed).config(config).start(), Duration.ofSeconds(30));
     }
 
     private void assertFailsAfterAMinute(SimulatedClusters clusters, Duration within) {
@@ -67,9 +69,10 @@ class RestartAnnouncedTest {
                 .allMatch(cluster -> view.test(cluster.member("n0").orElseThrow()));
     }
 
-    @SimulatedTest(nodes = 8)
+    @Seeded(10)
     @SuppressWarnings("FutureReturnValueIgnored") // What comes of the answers is seen in the result.
-    void a_query_does_not_wait_for_it(SimulatedClusters clusters) {
+    void a_query_does_not_wait_for_it(long seed) {
+        SimulatedClusters clusters = SimulatedClusters.of(8).seed(seed).start();
         clusters.joinAll(SOON);
         for (int i = 1; i < clusters.size(); i++) {
             clusters.cluster(i).onQuery("load", query -> query.respond(new byte[] {1}));

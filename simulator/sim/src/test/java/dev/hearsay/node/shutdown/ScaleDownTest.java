@@ -4,14 +4,14 @@ import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
-import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 
 class ScaleDownTest {
-    @SimulatedTest(nodes = 6, seeds = 30)
-    void theLastTwoMembersFindACrashQuickly(SimulatedClustersBuilder builder) {
-        SimulatedClusters pool = builder.together().start().run(ofSeconds(3));
+    @Seeded(30)
+    void theLastTwoMembersFindACrashQuickly(long seed) {
+        SimulatedClusters pool =
+                SimulatedClusters.of(6).seed(seed).together().start().run(ofSeconds(3));
         for (int member = 3; member < 6; member++) {
             pool.await(pool.cluster(member).leave(), ofSeconds(30));
             pool.crash(member);

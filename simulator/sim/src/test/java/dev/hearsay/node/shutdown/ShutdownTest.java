@@ -17,6 +17,9 @@ import dev.hearsay.api.State;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.node.NodeCluster;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,13 +36,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every orderly stop hands its data over, or says that it has not. */
 @SuppressWarnings("FutureReturnValueIgnored") // The effects are asserted.
-class ShutdownTest {
+class ShutdownTest implements OneSeed {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final RequestType<byte[], byte[]> WORK = RequestType.of("work");
 
     private SimulatedClusters pool;
 
-    private void start(int members, int seed) {
+    private void start(int members, long seed) {
         pool = SimulatedClusters.of(members).seed(seed).seeds(0).start().run(ofSeconds(10));
     }
 
@@ -86,7 +89,7 @@ class ShutdownTest {
 
     @Test
     void closeHandsWritesOverAndLeaves() {
-        start(3, 1);
+        start(3, seed());
         write(1, 2000);
 
         assertEquals(0, close(1).toSeconds());
@@ -97,7 +100,7 @@ class ShutdownTest {
 
     @Test
     void closeHandsOverWritesOfEveryType() {
-        start(3, 1);
+        start(3, seed());
         State own = pool.isolate(1).cluster(1).state().confirmedBy(0);
         own.counter("visits").add(7);
         own.set("hosts", Codec.TEXT).add("a");
@@ -115,7 +118,7 @@ class ShutdownTest {
     @Test
     void memberWithAStateFileWaitsForTheEndOfACut() {
         pool = SimulatedClusters.of(3)
-                .seed(1)
+                .seed(seed())
                 .seeds(0)
                 .durable(node -> true)
                 .start()
@@ -130,7 +133,7 @@ class ShutdownTest {
 
     @Test
     void closeWithoutGoodbyeHandsWritesOverAndLooksLikeAFailure() {
-        start(3, 1);
+        start(3, seed());
         write(1, 2000);
 
         assertEquals(0, closeWithoutGoodbye(1).toSeconds());
@@ -141,7 +144,7 @@ class ShutdownTest {
 
     @Test
     void closeKeepsARestartThatIsBeingAnnounced() {
-        start(3, 1);
+        start(3, seed());
         pool.cluster(1).announceRestart(MINUTE);
 
         close(1);
@@ -151,7 +154,7 @@ class ShutdownTest {
 
     @Test
     void closeWithNothingToHandOverTakesOnlyItsGoodbye() {
-        start(3, 1);
+        start(3, seed());
         pool.run(ofSeconds(5));
 
         assertEquals(0, closeWithoutGoodbye(1).toMillis());
@@ -159,7 +162,7 @@ class ShutdownTest {
 
     @Test
     void handoffOfConfirmedWritesTakesAFewRoundTrips() {
-        start(3, 1);
+        start(3, seed());
         write(1, 10);
         pool.run(ofSeconds(5));
 
@@ -169,7 +172,7 @@ class ShutdownTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 12})
     void closingAllMembersInTurnIsQuickAndNoError(int members) {
-        start(members, 1);
+        start(members, seed());
         for (int node = 0; node < members; node++) {
             write(node, 1);
             assertTrue(close(node).toMillis() < 1000, "n" + node);
@@ -178,10 +181,11 @@ class ShutdownTest {
         assertTrue(report(members - 1).lastMember());
     }
 
+    @Seeded(20)
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void stoppingAllMembersAtOnceIsNoError(boolean graceful) {
-        for (int seed = 1; seed <= 20; seed++) {
+    void stoppingAllMembersAtOnceIsNoError(boolean graceful, RandomSeeds seeds) {
+        for (long seed : seeds) {
             start(4, seed);
             List<Cluster> all = pool.clusters();
             IntStream.range(0, 4).forEach(node -> map(node).put("k" + node, "v"));
@@ -189,7 +193,7 @@ class ShutdownTest {
 
             for (int node = 0; node < 4; node++) {
                 pool.await(all.get(node).closed(), ofSeconds(3));
-                assertFalse(report(node).lostData(), "seed " + seed);
+                assertFalse(report(node).lostData());
             }
         }
     }
@@ -197,7 +201,7 @@ class ShutdownTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 120})
     void memberThatIsCutOffReportsItsWrites(int secondsAlone) {
-        start(4, 1);
+        start(4, seed());
         pool.isolate(1).isolate(2).run(ofSeconds(secondsAlone));
         write(1, 100);
         write(2, 50);
@@ -212,7 +216,7 @@ class ShutdownTest {
 
     @Test
     void othersCountAShutdownThatHasLostPartitionStates() {
-        start(4, 1);
+        start(4, seed());
         pool.cluster(1).tag("role", "carts");
         pool.cluster(1)
                 .partitions()
@@ -233,44 +237,40 @@ class ShutdownTest {
         assertEquals("1", pool.cluster(2).stats().get("hearsay.shutdowns_incomplete"));
     }
 
-    @Test
-    void leaverFindsTheSeedThatHasJustRestarted() {
-        for (int seed = 1; seed <= 10; seed++) {
-            start(2, seed);
-            write(0, 50);
-            pool.await(pool.cluster(0).shutdown(), MINUTE);
-            pool.run(ofMillis(100)).exit(0);
-            pool.await(pool.restart(0).ready(), MINUTE);
+    @Seeded(10)
+    void leaverFindsTheSeedThatHasJustRestarted(long seed) {
+        start(2, seed);
+        write(0, 50);
+        pool.await(pool.cluster(0).shutdown(), MINUTE);
+        pool.run(ofMillis(100)).exit(0);
+        pool.await(pool.restart(0).ready(), MINUTE);
 
-            pool.await(pool.cluster(1).shutdown(), MINUTE);
+        pool.await(pool.cluster(1).shutdown(), MINUTE);
 
-            assertEquals(50, map(0).size(), "seed " + seed);
-        }
+        assertEquals(50, map(0).size());
     }
 
-    @Test
-    void flappingMemberIsASuccessor() {
-        for (int seed = 1; seed <= 5; seed++) {
-            start(4, seed);
-            for (int i = 0; i < 3; i++) {
-                pool.pause(1).run(ofSeconds(10)).resume(1).run(ofSeconds(3));
-            }
-            assertTrue(pool.cluster(0).member("n1").orElseThrow().damped());
-            write(0, 500);
-
-            IntStream.of(0, 2, 3)
-                    .mapToObj(node -> pool.cluster(node).shutdown())
-                    .toList()
-                    .forEach(each -> assertFalse(pool.await(each, MINUTE).lostData()));
-
-            assertEquals(500, map(1).size(), "seed " + seed);
+    @Seeded(5)
+    void flappingMemberIsASuccessor(long seed) {
+        start(4, seed);
+        for (int i = 0; i < 3; i++) {
+            pool.pause(1).run(ofSeconds(10)).resume(1).run(ofSeconds(3));
         }
+        assertTrue(pool.cluster(0).member("n1").orElseThrow().damped());
+        write(0, 500);
+
+        IntStream.of(0, 2, 3)
+                .mapToObj(node -> pool.cluster(node).shutdown())
+                .toList()
+                .forEach(each -> assertFalse(pool.await(each, MINUTE).lostData()));
+
+        assertEquals(500, map(1).size());
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void ownRequestsAreFinished(boolean graceful) {
-        start(2, 1);
+        start(2, seed());
         serve(0, 2000);
         CompletableFuture<byte[]> reply = pool.cluster(1).request("n0", WORK, new byte[0]);
 
@@ -284,7 +284,7 @@ class ShutdownTest {
 
     @Test
     void callersLearnOfALeaveWhileItsHandlersStillRun() {
-        start(3, 1);
+        start(3, seed());
         serve(1, 5000);
         pool.cluster(0).request("n1", WORK, new byte[0]);
         pool.run(ofMillis(100)).cluster(1).leave();
@@ -298,7 +298,7 @@ class ShutdownTest {
 
     @Test
     void gracefulCloseServesDuringTheDrainAndThenStopsServersInReverseOrder() {
-        start(3, 1);
+        start(3, seed());
         Cluster leaver = pool.cluster(1);
         List<String> stopped = new ArrayList<>();
         serve(1, 10);
@@ -320,7 +320,7 @@ class ShutdownTest {
 
     @Test
     void jobWithoutCallersSkipsTheDefaultDrain() {
-        start(2, 1);
+        start(2, seed());
 
         assertEquals(0, close(1).toSeconds());
         assertEquals(Status.LEFT, statusOfN1());
@@ -329,7 +329,7 @@ class ShutdownTest {
     @ParameterizedTest
     @ValueSource(ints = {4, 10, 55})
     void timeoutCoversTheDrainAndAllStuckSteps(int seconds) {
-        start(3, 1);
+        start(3, seed());
         Cluster leaver = pool.isolate(1).cluster(1);
         write(1, 1);
         leaver.gracefulLeave().admit(new CompletableFuture<>());
@@ -342,7 +342,7 @@ class ShutdownTest {
     @ParameterizedTest
     @EnumSource
     void memberGoesOnAsFarAsALateFrameworkAllows(WhenLate whenLate) {
-        start(2, 1);
+        start(2, seed());
         Cluster leaver = pool.cluster(1);
         leaver.gracefulLeave().drainPeriod(ofSeconds(2));
 
@@ -369,7 +369,7 @@ class ShutdownTest {
             LEAVE       | drain       | 25                     | 21
             """)
     void callAfterADrainWaitsForWorkThatHasBegunSince(WhenLate whenLate, String call, int reply, int seconds) {
-        start(2, 1);
+        start(2, seed());
         serve(0, reply * 1000L);
         Cluster leaver = pool.cluster(1);
         leaver.gracefulLeave().begin(whenLate);
@@ -389,7 +389,7 @@ class ShutdownTest {
     @ParameterizedTest
     @ValueSource(ints = {5, 15})
     void secondSignalOfAnAgentEndsALeaveWithoutItsGoodbye(int secondsIntoTheLeave) {
-        start(2, 1);
+        start(2, seed());
         pool.cluster(1).gracefulLeave().admit(new CompletableFuture<>());
         pool.cluster(1).leave();
         pool.run(ofSeconds(secondsIntoTheLeave));
@@ -402,7 +402,7 @@ class ShutdownTest {
 
     @Test
     void lateFrameworkKeepsItsLockAndTheMemberLeavesOnceItIsReleased() {
-        start(3, 1);
+        start(3, seed());
         var claim = pool.await(pool.cluster(1).leases().claim(List.of("report")), MINUTE);
 
         pool.cluster(1).gracefulLeave().begin(WhenLate.LEAVE);
@@ -415,7 +415,7 @@ class ShutdownTest {
 
     @Test
     void lastMemberOnOneSideOfASplitReportsWhatItHasInherited() {
-        start(3, 1);
+        start(3, seed());
         pool.isolate(0).run(MINUTE);
         write(1, 200);
 
@@ -423,23 +423,21 @@ class ShutdownTest {
         assertTrue(pool.await(pool.cluster(2).shutdown(), MINUTE).lostData());
     }
 
-    @Test
-    void closePassesInheritedWritesOn() {
-        for (int seed = 1; seed <= 6; seed++) {
-            start(3, seed);
-            write(1, 2000);
+    @Seeded(6)
+    void closePassesInheritedWritesOn(long seed) {
+        start(3, seed);
+        write(1, 2000);
 
-            close(1);
-            close(2);
+        close(1);
+        close(2);
 
-            assertEquals(2000, map(0).size(), "seed " + seed);
-        }
+        assertEquals(2000, map(0).size());
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 5, 50, 500})
     void stoppingAllOwnersOfPartitionsIsNoError(int millisApart) {
-        start(3, 1);
+        start(3, seed());
         List<Cluster> all = pool.clusters();
         all.forEach(each -> each.partitions()
                 .amongAll()
@@ -495,7 +493,7 @@ class ShutdownTest {
     }
 
     private void startAlone(String seeds, Bootstrap mode) {
-        pool = SimulatedClusters.of(3).seed(1).start().crash(0).powerOff(2);
+        pool = SimulatedClusters.of(3).seed(seed()).start().crash(0).powerOff(2);
         pool.cluster(1).lifecycle().bootstrap(mode);
         pool.cluster(1).seeds(Seeds.of(seeds));
         pool.await(pool.cluster(1).ready(), MINUTE);
@@ -505,7 +503,7 @@ class ShutdownTest {
     @ValueSource(ints = {4, 25, 55})
     void stuckOnReleaseIsReportedWithinTheTimeout(int seconds) {
         try (SimulatedClusters clusters =
-                SimulatedClusters.of(2).seed(1).seeds(0).callbackThreads().start()) {
+                SimulatedClusters.of(2).seed(seed()).seeds(0).callbackThreads().start()) {
             pool = clusters.run(ofSeconds(5));
             pool.cluster(0)
                     .partitions()

@@ -13,6 +13,7 @@ import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,10 +26,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a leaver waits for and reports beside n1, which is silent. n2 has yet to join. */
 @Tag("slow")
-class SilentMemberTest {
+class SilentMemberTest implements OneSeed {
     private static final Duration MINUTE = ofMinutes(1);
 
-    private final SimulatedClusters clusters = SimulatedClusters.of(3).seed(1).start();
+    private final SimulatedClusters clusters =
+            SimulatedClusters.of(3).seed(seed()).start();
     private final List<Integer> listed = new ArrayList<>(List.of(0, 1));
     private Duration took = Duration.ZERO;
 

@@ -13,6 +13,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.api.State;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.Collections;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Each way to stop waits for silent members equally long, with or without a state file. */
 @ParameterizedClass
 @MethodSource("variants")
-class SilentSuccessorTest {
+class SilentSuccessorTest implements OneSeed {
     private static final Duration MINUTE = ofMinutes(1);
 
     enum Way {
@@ -49,8 +50,11 @@ class SilentSuccessorTest {
     SilentSuccessorTest(Way way, boolean files) {
         this.way = way;
         this.files = files;
-        this.pool =
-                SimulatedClusters.of(3).seed(1).durable(node -> files).start().joinAll(MINUTE);
+        this.pool = SimulatedClusters.of(3)
+                .seed(seed())
+                .durable(node -> files)
+                .start()
+                .joinAll(MINUTE);
     }
 
     static Stream<Arguments> variants() {

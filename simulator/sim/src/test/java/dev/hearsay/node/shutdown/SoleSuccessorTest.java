@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.ShutdownReport;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -21,11 +22,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A member waits for its only successor for as long as the shutdown has time, and no longer. In each test n1 stops. */
-class SoleSuccessorTest {
+class SoleSuccessorTest implements OneSeed {
     private static final int PARTITIONS = 16;
 
     private final SimulatedClusters pool =
-            SimulatedClusters.of(2).seed(1).seeds(0).start().run(ofSeconds(5));
+            SimulatedClusters.of(2).seed(seed()).seeds(0).start().run(ofSeconds(5));
     private final Cluster leaver = pool.cluster(1);
     private final Map<Integer, String> carts = new TreeMap<>();
 

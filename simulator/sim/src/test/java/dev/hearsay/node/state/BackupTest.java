@@ -14,6 +14,7 @@ import dev.hearsay.api.StateBackup.Existing;
 import dev.hearsay.api.StateBackup.Imported;
 import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -28,10 +29,10 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** What an import means for each type, in a running cluster and in a new one. */
-class BackupTest {
+class BackupTest implements OneSeed {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    private SimulatedClusters clusters = start(1, config -> {});
+    private SimulatedClusters clusters = start(seed(), config -> {});
 
     private static SimulatedClusters start(long seed, Consumer<StateConfig.Changes> limits) {
         return SimulatedClusters.of(3)
@@ -121,7 +122,7 @@ class BackupTest {
     @Test
     void aNewClusterGetsEverythingButFactsAndASecondImportChangesNothing() throws IOException {
         byte[] backup = backupOfEachType();
-        clusters = start(2, config -> {});
+        clusters = start(seed() + 1, config -> {});
         assertEquals(8, restore(backup, Existing.OVERWRITE).written());
         assertEverywhere("{a=1, b=2} [x] 3 [ann, bob]");
         assertEquals(Map.of(), state(0).snapshot().facts("n0"));
@@ -162,7 +163,7 @@ class BackupTest {
     @Test
     void twoImportsOnBothSidesOfASplitCountOnce() throws IOException {
         byte[] backup = backupOfEachType();
-        clusters = start(2, config -> {}).isolate(0);
+        clusters = start(seed() + 1, config -> {}).isolate(0);
         CompletableFuture<Imported> cutOff = begin(0, backup, Existing.OVERWRITE);
         settle(begin(1, backup, Existing.OVERWRITE));
         assertInstanceOf(
@@ -179,7 +180,7 @@ class BackupTest {
         byte[] earlier = backupOfEachType();
         changeEachType();
         byte[] later = export();
-        clusters = start(2, config -> {});
+        clusters = start(seed() + 1, config -> {});
         for (byte[] backup : List.of(earlier, later, earlier)) {
             restore(backup, Existing.OVERWRITE);
         }
@@ -213,7 +214,7 @@ class BackupTest {
     @Test
     void aBackupThatIsCutAtItsLastByteChangesNothing() throws IOException {
         byte[] backup = backupOfKeys(1500, 1);
-        clusters = start(2, config -> {});
+        clusters = start(seed() + 1, config -> {});
         assertThrows(InvalidBackup.class, () -> begin(1, Arrays.copyOf(backup, backup.length - 1), Existing.OVERWRITE));
         settle();
         assertEverywhere("{} [] 0 []");
@@ -228,7 +229,7 @@ class BackupTest {
                 "maxBytes", config -> config.maxBytes = 305_000,
                 "maxValueBytes", config -> config.maxValueBytes = 99);
         limits.forEach((limit, change) -> {
-            clusters = start(2, change);
+            clusters = start(seed() + 1, change);
             settle(map(0).put("own", "1"));
             String message = assertThrows(IllegalStateException.class, () -> begin(1, backup, Existing.OVERWRITE))
                     .getMessage();
@@ -240,7 +241,7 @@ class BackupTest {
 
     @Test
     void aFullStateTakesItsOwnBackup() throws IOException {
-        clusters = start(2, config -> config.maxEntries = 100);
+        clusters = start(seed() + 1, config -> config.maxEntries = 100);
         byte[] backup = backupOfKeys(100, 1);
         settle(map(0).put("k7", "other"));
         assertEquals(1, restore(backup, Existing.OVERWRITE).written());
@@ -254,7 +255,7 @@ class BackupTest {
     @Test
     void anImportLeavesRoomForTheApplicationsWrites() throws IOException {
         byte[] backup = backupOfKeys(2000, 500);
-        clusters = start(2, BackupTest::slow);
+        clusters = start(seed() + 1, BackupTest::slow);
         CompletableFuture<Imported> imported = begin(1, backup, Existing.OVERWRITE);
         assertThrows(IllegalStateException.class, () -> begin(1, backup, Existing.OVERWRITE));
         int writes = 0;
@@ -269,7 +270,7 @@ class BackupTest {
     @Test
     void anImportRidesOutOverruns() throws IOException {
         byte[] backup = backupOfKeys(20, 500);
-        clusters = start(2, config -> config.maxBacklogBytes = 1);
+        clusters = start(seed() + 1, config -> config.maxBacklogBytes = 1);
         // The import's first batch finds this write in the backlog.
         var _ = state(1).confirmedBy(0).counter("c").add(1);
         assertEquals(20, restore(backup, Existing.OVERWRITE).written());
@@ -280,7 +281,7 @@ class BackupTest {
     @Test
     void aCancelledImportStopsAndCanBeRepeated() throws IOException {
         byte[] backup = backupOfKeys(2000, 500);
-        clusters = start(2, BackupTest::slow);
+        clusters = start(seed() + 1, BackupTest::slow);
         CompletableFuture<Imported> imported = begin(1, backup, Existing.OVERWRITE);
         clusters.run(Duration.ofSeconds(1));
         assertFalse(imported.isDone());

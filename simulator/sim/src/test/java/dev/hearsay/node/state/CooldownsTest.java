@@ -13,6 +13,7 @@ import dev.hearsay.api.State;
 import dev.hearsay.api.lease.Cooldowns;
 import dev.hearsay.api.lease.LeaseException;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import java.time.Duration;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Cooldowns under crashes and load, in virtual time. */
-class CooldownsTest {
+class CooldownsTest implements OneSeed {
     private SimulatedClusters pool;
 
     private void start(SimulatedClustersBuilder builder) {
@@ -53,7 +54,7 @@ class CooldownsTest {
     @CsvSource({"true, 0", "true, 3", "false, 0", "false, 3"})
     void cooldownSurvivesACrashRightAfterItsStart(boolean voters, int holder) {
         SimulatedClustersBuilder builder = SimulatedClusters.of(5)
-                .seed(1)
+                .seed(seed())
                 .state(StateConfig.DEFAULTS.with(config -> config.mode = StateConfig.Mode.PULL));
         start(voters ? builder.voters(0, 1, 2) : builder);
         await(at(holder).start("mail", ofHours(1)));
@@ -63,7 +64,7 @@ class CooldownsTest {
 
     @Test
     void checksTakeOneRoundTripBesideABusyCounter() {
-        start(SimulatedClusters.of(5).seed(1).voters(0, 1, 2));
+        start(SimulatedClusters.of(5).seed(seed()).voters(0, 1, 2));
         await(at(4).isActive("opens the links"));
         count(400);
         pool.run(ofSeconds(1));
@@ -78,7 +79,7 @@ class CooldownsTest {
 
     @Test
     void cutOffStartWritesNothingAndSparesTheNextHoldersCooldown() {
-        start(SimulatedClusters.of(4).seed(1).voters(0, 1, 2));
+        start(SimulatedClusters.of(4).seed(seed()).voters(0, 1, 2));
         pool.isolate(3);
         var alone = at(3).start("alone", ofHours(1));
         var overtaken = at(3).start("mail", ofHours(1));
@@ -98,7 +99,7 @@ class CooldownsTest {
 
     @Test
     void startThatLosesItsMajoritySaysThatItMayHaveBeenApplied() {
-        start(SimulatedClusters.of(4).seed(1).voters(0, 1, 2));
+        start(SimulatedClusters.of(4).seed(seed()).voters(0, 1, 2));
         pool.cluster(3).state().map(Cooldowns.MAP, Codec.TEXT).watch((job, holder) -> pool.isolate(3));
         String message = assertThrows(CompletionException.class, () -> await(at(3).start("mail", ofHours(1))))
                 .toString();
@@ -108,7 +109,7 @@ class CooldownsTest {
     @Test
     void cooldownThatHasNotArrivedCanBeEnded() {
         start(SimulatedClusters.of(4)
-                .seed(1)
+                .seed(seed())
                 .voters(0, 1, 2)
                 .state(StateConfig.DEFAULTS.with(config -> config.mode = StateConfig.Mode.PULL)));
         await(at(0).start("mail", ofHours(1)));
@@ -119,7 +120,7 @@ class CooldownsTest {
     @ParameterizedTest
     @CsvSource({"3, 0", "3, 60", "5, 0", "5, 60"})
     void cooldownWithoutVotersWorksAcrossOneCutLink(int members, int secondsSinceCut) {
-        start(SimulatedClusters.of(members).seed(1));
+        start(SimulatedClusters.of(members).seed(seed()));
         int far = members - 1;
         pool.cutLink(0, far).run(ofSeconds(secondsSinceCut));
         assertFalse(pool.await(at(far).isActive("mail"), ofSeconds(1)));
@@ -129,7 +130,7 @@ class CooldownsTest {
 
     @Test
     void silentVoterDelaysNothing() {
-        start(SimulatedClusters.of(4).seed(1).voters(0, 1, 2));
+        start(SimulatedClusters.of(4).seed(seed()).voters(0, 1, 2));
         pool.pause(0);
         assertFalse(pool.await(at(3).isActive("mail"), ofMillis(10)));
         pool.await(at(3).start("mail", ofHours(1)), ofMillis(10));
@@ -137,7 +138,7 @@ class CooldownsTest {
 
     @Test
     void nameThatIsTooLongIsNotActiveAndCannotStart() {
-        start(SimulatedClusters.of(3).seed(1).voters(0, 1, 2));
+        start(SimulatedClusters.of(3).seed(seed()).voters(0, 1, 2));
         String name = "x".repeat(1_000);
         assertFalse(await(at(0).isActive(name)));
         assertInstanceOf(

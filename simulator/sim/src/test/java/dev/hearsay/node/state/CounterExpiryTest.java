@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.State.SharedCounter;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,11 +20,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A counter with a time to live is whole until it is gone. */
-class CounterExpiryTest {
+class CounterExpiryTest implements OneSeed {
     private static final Duration MINUTE = ofSeconds(60);
 
-    private final SimulatedClusters clusters =
-            SimulatedClusters.of(3).seed(1).seeds(0, 1, 2).durable().start().run(ofSeconds(10));
+    private final SimulatedClusters clusters = SimulatedClusters.of(3)
+            .seed(seed())
+            .seeds(0, 1, 2)
+            .durable()
+            .start()
+            .run(ofSeconds(10));
 
     @AfterEach
     void close() {

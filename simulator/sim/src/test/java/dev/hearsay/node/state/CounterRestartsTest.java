@@ -8,6 +8,8 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
 import dev.hearsay.api.StateBackup;
 import dev.hearsay.core.state.StateKind;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.StoreCopy;
 import java.io.ByteArrayInputStream;
@@ -18,30 +20,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Later processes continue the entries of counters and sets, and every count stays exact. */
 @Tag("slow")
-class CounterRestartsTest {
+class CounterRestartsTest implements OneSeed {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
     private SimulatedClusters sim;
 
-    static LongStream seeds() {
-        long first = Long.getLong("hearsay.seed", 1);
-        return LongStream.range(first, first + Integer.getInteger("hearsay.seeds", 10));
-    }
-
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 12})
     void graceful_restarts_add_no_entries(int members) {
-        start(members, 1);
+        start(members, seed());
         for (int i = 0; i < 48; i++) {
             int node = i % members;
             restart(node);
@@ -60,8 +55,7 @@ class CounterRestartsTest {
         assertFalse(set(1).contains("element"));
     }
 
-    @ParameterizedTest
-    @MethodSource("seeds")
+    @Seeded(value = 10, full = 200)
     void entries_stay_few_when_a_process_starts_while_another_leaves(long seed) {
         start(5, seed);
         await(sim.terminate(4));
@@ -100,7 +94,7 @@ class CounterRestartsTest {
 
     @Test
     void a_share_that_was_reset_is_not_passed_on() throws IOException {
-        start(3, 1);
+        start(3, seed());
         add(1, 100);
         byte[] backup = export(1);
         await(counter(1).clear());
@@ -162,7 +156,7 @@ class CounterRestartsTest {
 
     @Test
     void an_import_after_a_clear_keeps_what_the_same_process_has_added_since() throws IOException {
-        start(3, 1);
+        start(3, seed());
         add(1, 100);
         byte[] backup = export(0);
         sim.run(SECOND);
@@ -179,7 +173,7 @@ class CounterRestartsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void an_import_over_an_old_state_file_counts_nothing_twice(boolean addedSinceClear) throws IOException {
-        start(3, 1);
+        start(3, seed());
         add(1, 100);
         sim.run(SECOND);
         await(counter(0).clear());
@@ -198,8 +192,7 @@ class CounterRestartsTest {
     }
 
     /** One member clears, so that no two clears can see the same count. The old state file is from before all clears. */
-    @ParameterizedTest
-    @MethodSource("seeds")
+    @Seeded(value = 10, full = 200)
     void clears_are_exact_through_deploys_splits_kills_and_old_state_files(long seed) {
         start(4, seed);
         Random random = new Random(seed);
@@ -240,7 +233,7 @@ class CounterRestartsTest {
 
     @Test
     void a_silent_keeper_delays_a_start_by_at_most_a_second() {
-        start(3, 1);
+        start(3, seed());
         add(1, 100);
         await(sim.terminate(1));
         int keeper = entries(StateKind.FACT, "n0") > 0 ? 0 : 2;
@@ -252,8 +245,7 @@ class CounterRestartsTest {
     }
 
     /** A replaced state file returns at the end, so every acknowledged addition survives somewhere and the sum is exact. */
-    @ParameterizedTest
-    @MethodSource("seeds")
+    @Seeded(value = 10, full = 200)
     void counts_are_exact_after_splits_kills_imports_and_old_state_files(long seed) throws IOException {
         start(5, seed);
         Random random = new Random(seed);
@@ -318,7 +310,7 @@ class CounterRestartsTest {
 
     /** Starts three members, of which n1 holds the ticket for a count and an element. */
     private void inherit(long count) {
-        start(3, 1);
+        start(3, seed());
         add(1, count);
         await(set(1).add("element"));
         restart(1);
@@ -358,7 +350,7 @@ class CounterRestartsTest {
         sim.run(Duration.ofMinutes(1));
         for (int node = 0; node < sim.size(); node++) {
             if (sim.simulation().node(node).isUp()) {
-                assertEquals(expected, counter(node).value(), "the count of n" + node + ", seed " + sim.seed());
+                assertEquals(expected, counter(node).value(), "the count of n" + node);
             }
         }
     }

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.util.concurrent.CompletableFuture;
 
 /** The application's facts never take the room of Hearsay's. */
@@ -17,17 +17,17 @@ class FactLimitsTest {
     private SimulatedClusters clusters;
     private Cluster member;
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void memberWithTheMostFactsStillRegistersServices(SimulatedClustersBuilder builder) {
-        start(builder);
+    @Seeded
+    void memberWithTheMostFactsStillRegistersServices(long seed) {
+        start(SimulatedClusters.of(1).seed(seed));
         assertTrue(succeeds(member.services().register(Service.of("auctions", 8080))));
         assertEquals(32_768, fillWithFacts());
         assertTrue(succeeds(member.services().register(Service.of("rooms", 8080))));
     }
 
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void factsThatFillTheStateLeaveRoomForServices(SimulatedClustersBuilder builder) {
-        start(builder.state(StateConfig.DEFAULTS.with(config -> config.maxEntries = 200)));
+    @Seeded
+    void factsThatFillTheStateLeaveRoomForServices(long seed) {
+        start(SimulatedClusters.of(1).seed(seed).state(StateConfig.DEFAULTS.with(config -> config.maxEntries = 200)));
         assertEquals(219, fillWithFacts(), "a tenth more, less the entry that names the process");
         assertTrue(succeeds(member.services().register(Service.of("auctions", 8080))));
     }

@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.List;
 import java.util.Map;
@@ -16,14 +19,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A completed write still has two copies after one of its holders has left. The first member writes, and the second confirms. */
-class LeaversCopyTest {
+class LeaversCopyTest implements OneSeed {
     /** Nothing spreads by itself. */
     private static final StateConfig NO_GOSSIP = StateConfig.DEFAULTS.with(config -> {
         config.mode = StateConfig.Mode.PULL;
         config.exchangeNanos = ofMinutes(60).toNanos();
     });
 
-    private static SimulatedClusters afterWrites(int seed, boolean stored) {
+    private static SimulatedClusters afterWrites(long seed, boolean stored) {
         SimulatedClusters pool = SimulatedClusters.of(3)
                 .seed(seed)
                 .together()
@@ -52,10 +55,11 @@ class LeaversCopyTest {
                 state.counter("c").value());
     }
 
+    @Seeded(4)
     @ParameterizedTest
     @CsvSource({"1, false, false", "1, true, false", "1, true, true", "0, false, false", "0, false, true"})
-    void writesSurviveALeaveAndThenACrash(int leaver, boolean cut, boolean stored) {
-        for (int seed = 1; seed <= 4; seed++) {
+    void writesSurviveALeaveAndThenACrash(int leaver, boolean cut, boolean stored, RandomSeeds seeds) {
+        for (long seed : seeds) {
             try (SimulatedClusters pool = afterWrites(seed, stored)) {
                 if (cut) {
                     pool.cutLink(0, 2);
@@ -65,8 +69,7 @@ class LeaversCopyTest {
 
                 assertEquals(
                         List.of(Map.of("k", "v"), List.of("e"), List.of("v"), 7L),
-                        contents(pool.cluster(2).state()),
-                        "seed " + seed);
+                        contents(pool.cluster(2).state()));
             }
         }
     }
@@ -74,7 +77,7 @@ class LeaversCopyTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void oneSuccessorSufficesIfTheOtherIsDown(boolean refuses) {
-        try (SimulatedClusters pool = afterWrites(1, false)) {
+        try (SimulatedClusters pool = afterWrites(seed(), false)) {
             var _ = refuses ? pool.crash(2) : pool.powerOff(2);
             assertFalse(pool.await(pool.cluster(1).shutdown(), ofSeconds(refuses ? 4 : 15))
                     .lostData());

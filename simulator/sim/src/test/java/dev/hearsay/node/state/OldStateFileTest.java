@@ -11,6 +11,7 @@ import dev.hearsay.api.State.SharedMap;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.node.ClusterFacade;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.StoreCopy;
@@ -20,8 +21,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which state files are old, and what happens to their keys. Tombstones stay for nine minutes here. */
 @Tag("slow")
@@ -137,8 +136,7 @@ class OldStateFileTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @Seeded(2)
     void aFileRevivesNoKeyAndLosesNoneThatItsClusterNeverHad(long seed) {
         for (Story story : Story.values()) {
             check(story, seed);

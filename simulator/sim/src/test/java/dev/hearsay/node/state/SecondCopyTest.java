@@ -18,6 +18,9 @@ import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.node.feature.NodeLifecycle;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.Simulation;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -39,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With default settings, a write completes when another member has it. The first member writes. */
-class SecondCopyTest {
+class SecondCopyTest implements OneSeed {
     /** Nothing spreads by itself, so a copy has come with its confirmation. */
     private static final StateConfig NO_GOSSIP = StateConfig.DEFAULTS.with(config -> {
         config.mode = StateConfig.Mode.PULL;
@@ -48,8 +51,8 @@ class SecondCopyTest {
 
     private SimulatedClusters pool;
 
-    private static SimulatedClustersBuilder members(int count) {
-        return SimulatedClusters.of(count).seed(1).together();
+    private SimulatedClustersBuilder members(int count) {
+        return SimulatedClusters.of(count).seed(seed()).together();
     }
 
     private void start(SimulatedClustersBuilder builder) {
@@ -165,25 +168,27 @@ class SecondCopyTest {
     }
 
     /** After such a cut, TCP's next retry is due beyond the tenth second. The seeds vary the phases of the links' timers. */
+    @Seeded(24)
     @ParameterizedTest
     @CsvSource({"3, 7", "3, 8", "5, 8", "5, 9"})
-    void writeCompletesAfterACutThatHasStalledItsLinks(int members, int cutSeconds) {
-        for (int seed = 1; seed <= 24; seed++) {
+    void writeCompletesAfterACutThatHasStalledItsLinks(int members, int cutSeconds, RandomSeeds seeds) {
+        for (long seed : seeds) {
             start(members(members).seed(seed).network(Network.fixed(ofMillis(50))));
             pool.await(map(at(0).confirmedByAll()).put("k", "before"), ofSeconds(5));
-            pool.run(ofMillis(seed % 12 * 400L)).isolate(0).after(ofSeconds(cutSeconds), pool::heal);
+            pool.run(ofMillis(seed % 12 * 400)).isolate(0).after(ofSeconds(cutSeconds), pool::heal);
 
             pool.await(map(at(0)).put("k", "v"), ofSeconds(14));
         }
     }
 
     /** The writer refutes its accusations during the cut, and none afterwards. */
+    @Seeded(12)
     @ParameterizedTest
     @CsvSource({"3, 7", "3, 9", "5, 8"})
-    void writeCompletesAfterACutOfTheWritersOwnPackets(int members, int cutSeconds) {
-        for (int seed = 1; seed <= 12; seed++) {
+    void writeCompletesAfterACutOfTheWritersOwnPackets(int members, int cutSeconds, RandomSeeds seeds) {
+        for (long seed : seeds) {
             pool = SimulatedClusters.of(members).seed(seed).start().joinAll(ofMinutes(1));
-            pool.run(ofMillis(10_000 + seed * 137L));
+            pool.run(ofMillis(10_000 + seed * 137 % 2000));
             muteWriter();
             pool.after(ofSeconds(cutSeconds), pool::heal);
 
@@ -234,7 +239,7 @@ class SecondCopyTest {
     @ParameterizedTest
     @CsvSource({"false, false", "true, false", "false, true"})
     void additionAtAnAgentFailsAfterTenSecondsWithoutATotalAndStillCounts(boolean optsOut, boolean hasCompany) {
-        start(SimulatedClusters.of(5).seed(1).seeds(0, 1, 2, 3, 4).bootstrapWaits());
+        start(SimulatedClusters.of(5).seed(seed()).seeds(0, 1, 2, 3, 4).bootstrapWaits());
         List.of(0, 1).forEach(node -> pool.terminate(node).join());
         pool.isolate(0, 1).restart(0);
         if (hasCompany) {

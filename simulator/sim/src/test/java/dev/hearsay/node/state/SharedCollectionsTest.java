@@ -11,6 +11,9 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
 import dev.hearsay.api.lease.Lease;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
@@ -31,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Registers, the deletion of collections, and the conditions that warn their users. In virtual time. */
 @Tag("slow")
-class SharedCollectionsTest {
+class SharedCollectionsTest implements OneSeed {
     private SimulatedClusters pool;
 
     private void start(SimulatedClustersBuilder builder) {
@@ -64,10 +67,11 @@ class SharedCollectionsTest {
         return values;
     }
 
+    @Seeded(8)
     @ParameterizedTest
     @ValueSource(ints = {10, 1_100, 1_300, 2_000})
-    void registerHasOneValueWhileItIsReplacedAndAfterACrash(int bytes) {
-        for (int seed = 0; seed < 8; seed++) {
+    void registerHasOneValueWhileItIsReplacedAndAfterACrash(int bytes, RandomSeeds seeds) {
+        for (long seed : seeds) {
             start(SimulatedClusters.of(4).seed(seed));
             await(register(0).set("a".repeat(bytes)));
             pool.run(ofSeconds(1));
@@ -76,14 +80,14 @@ class SharedCollectionsTest {
             await(register(1).set("b".repeat(bytes)));
             pool.run(ofSeconds(1));
             await(register(3).set("c".repeat(bytes)));
-            pool.run(Duration.ofNanos(300_000L * seed)).crash(3).run(ofSeconds(5));
-            assertEquals(Set.of(1), counts, "seed " + seed);
+            pool.run(Duration.ofNanos(300_000 * (seed % 8))).crash(3).run(ofSeconds(5));
+            assertEquals(Set.of(1), counts);
         }
     }
 
     @Test
     void registersHaveOneValueWhileAMemberCatchesUpInChunks() {
-        start(SimulatedClusters.of(3).seed(1));
+        start(SimulatedClusters.of(3).seed(seed()));
         IntStream.range(0, 100)
                 .forEach(i -> await(at(0).register("r" + i, Codec.TEXT).set("old")));
         pool.run(ofSeconds(2)).isolate(2);
@@ -103,7 +107,7 @@ class SharedCollectionsTest {
 
     @Test
     void clearDeletesWhatHasArrivedAndSparesConcurrentWrites() {
-        start(SimulatedClusters.of(2).seed(1));
+        start(SimulatedClusters.of(2).seed(seed()));
         await(map(1).putAll(values(3, 1)));
         await(at(1).set("s", Codec.TEXT).add("old"));
         await(at(0).counter("c").add(100));
@@ -128,7 +132,7 @@ class SharedCollectionsTest {
     @Test
     void clearOfMoreThanTheBacklogKeepsTheOrderOfCalls() {
         start(SimulatedClusters.of(2)
-                .seed(1)
+                .seed(seed())
                 .state(StateConfig.DEFAULTS.with(config -> config.maxBacklogBytes = 100_000)));
         await(map(0).putAll(values(2_000, 1)));
         await(CompletableFuture.allOf(map(0).put("before", "v"), map(0).clear(), map(0).put("k999", "after")));
@@ -138,7 +142,7 @@ class SharedCollectionsTest {
 
     @Test
     void counterThatFillsTheStateIsNamedInTimeAndCanBeCleared() {
-        start(SimulatedClusters.of(2).seed(1).seeds(0).state(StateConfig.DEFAULTS.with(config -> {
+        start(SimulatedClusters.of(2).seed(seed()).seeds(0).state(StateConfig.DEFAULTS.with(config -> {
             config.maxEntries = 20;
             config.graceNanos = ofSeconds(30).toNanos();
         })));
@@ -161,26 +165,30 @@ class SharedCollectionsTest {
         assertEquals(0, at(1).counter("hits").value());
     }
 
+    @Seeded
     @ParameterizedTest
-    @CsvSource({"3, 1", "3, 2", "5, 3", "8, 4"})
-    void slowLinkPacesAWriterThatKeepsItsLease(int members, int seed) {
-        start(SimulatedClusters.of(members).seed(seed).voters(0, 1, 2));
-        pool.network(Network.lan().withBandwidth(625_000));
-        Lease lease = await(pool.cluster(0).leases().hold("import"));
+    @CsvSource({"3, 2", "5, 1", "8, 1"})
+    void slowLinkPacesAWriterThatKeepsItsLease(int members, int runs, RandomSeeds seeds) {
+        for (long seed : seeds.withCount(runs)) {
+            start(SimulatedClusters.of(members).seed(seed).voters(0, 1, 2));
+            pool.network(Network.lan().withBandwidth(625_000));
+            Lease lease = await(pool.cluster(0).leases().hold("import"));
 
-        pool.await(map(0).putAll(values(600, 20_000)), ofMinutes(5));
-        int arrived = map(1).size();
+            pool.await(map(0).putAll(values(600, 20_000)), ofMinutes(5));
+            int arrived = map(1).size();
 
-        pool.await(() -> IntStream.range(0, members).allMatch(node -> map(node).size() == 600), ofMinutes(5));
+            pool.await(
+                    () -> IntStream.range(0, members).allMatch(node -> map(node).size() == 600), ofMinutes(5));
 
-        assertTrue(arrived > 550, arrived + " had arrived");
-        assertTrue(lease.isHeld());
+            assertTrue(arrived > 550, arrived + " had arrived");
+            assertTrue(lease.isHeld());
+        }
     }
 
     @ParameterizedTest
     @CsvSource({"3, -45, 45 s behind", "12, 8, 8 s ahead"})
     void clockThatIsSecondsOffIsAConditionOfItsMemberAlone(int members, int seconds, String text) {
-        start(SimulatedClusters.of(members).seed(1));
+        start(SimulatedClusters.of(members).seed(seed()));
         pool.setClock(2, ofSeconds(seconds)).run(ofSeconds(20));
         await(map(2).put("presence", "here", ofSeconds(30)));
         pool.run(ofSeconds(20));
@@ -191,7 +199,7 @@ class SharedCollectionsTest {
 
     @Test
     void pauseIsNotTakenForAWrongClock() {
-        start(SimulatedClusters.of(2).seed(1));
+        start(SimulatedClusters.of(2).seed(seed()));
         await(map(0).put("k", "v"));
         pool.pause(1).run(ofSeconds(20)).resume(1).run(ofSeconds(20));
         pool.clusters().forEach(each -> assertNull(each.stats().get("hearsay.condition_clock_off")));
@@ -199,7 +207,7 @@ class SharedCollectionsTest {
 
     @Test
     void closeSaysThatOnlyAPendingWriteMayHaveBeenApplied() {
-        start(SimulatedClusters.of(2).seed(1).state(StateConfig.DEFAULTS.withRate(8 << 20)));
+        start(SimulatedClusters.of(2).seed(seed()).state(StateConfig.DEFAULTS.withRate(8 << 20)));
         var pending = map(0).putAll(values(2500, 20_000));
         pool.await(() -> map(0).size() > 0, ofSeconds(1));
         pool.cluster(0).gracefulLeave().timeout(ofSeconds(1));

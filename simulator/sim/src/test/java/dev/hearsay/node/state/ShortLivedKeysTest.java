@@ -11,6 +11,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
 import dev.hearsay.api.internal.DeferredJoin;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A tombstone lives only as long as something that it hides. Three members have state files, and all times are the defaults. */
 @Tag("slow")
-class ShortLivedKeysTest {
+class ShortLivedKeysTest implements OneSeed {
     /** The limit of entries is a thousand times this, so 1,000 runs the test of fresh keys at the default limits. */
     private static final int KEYS_PER_SECOND = Integer.getInteger("hearsay.keysPerSecond", 2);
 
@@ -261,7 +262,7 @@ class ShortLivedKeysTest {
         pool = SimulatedClusters.of(3)
                 .durable()
                 .state(StateConfig.DEFAULTS.with(limits -> limits.maxEntries = maxEntries))
-                .seed(1)
+                .seed(seed())
                 .seeds(0, 1)
                 .start()
                 .run(ofSeconds(20));

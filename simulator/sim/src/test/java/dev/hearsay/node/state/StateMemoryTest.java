@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import java.time.Duration;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Expired and deleted values make room, and stay gone. The limits are small, and all times are the defaults. */
 @Tag("slow")
-class StateMemoryTest {
+class StateMemoryTest implements OneSeed {
     /** A crowded state keeps a tombstone for 61 minutes. */
     private static final Duration TOMBSTONES_GONE = ofMinutes(62);
 
@@ -179,7 +180,7 @@ class StateMemoryTest {
         pool = SimulatedClusters.of(3)
                 .durable(node -> stored)
                 .state(limit(100))
-                .seed(1)
+                .seed(seed())
                 .seeds(0, 1)
                 .start();
         pool.run(ofSeconds(20));
@@ -237,7 +238,11 @@ class StateMemoryTest {
     @ParameterizedTest
     @ValueSource(strings = {"split", "pause", "split and deploy"})
     void fullStateRefusesWritesRatherThanForgetWhatASilentMemberHasMissed(String absence) {
-        pool = SimulatedClusters.of(3).state(limit(100)).seed(1).seeds(0, 1).start();
+        pool = SimulatedClusters.of(3)
+                .state(limit(100))
+                .seed(seed())
+                .seeds(0, 1)
+                .start();
         pool.run(ofSeconds(20));
         fill(0, "old", 100);
         (absence.equals("pause") ? pool.pause(2) : pool.isolate(2)).run(ofSeconds(1));
@@ -284,7 +289,11 @@ class StateMemoryTest {
 
     @Test
     void roomReturnsAfterAllMembersOfAFullStateWereReplaced() {
-        pool = SimulatedClusters.of(3).state(limit(100)).seed(1).seeds(0, 1).start();
+        pool = SimulatedClusters.of(3)
+                .state(limit(100))
+                .seed(seed())
+                .seeds(0, 1)
+                .start();
         pool.run(ofSeconds(20));
         fill(0, "old", 100);
         for (int node = 0; node < 3; node++) {
@@ -352,7 +361,7 @@ class StateMemoryTest {
     }
 
     private void start(SimulatedClustersBuilder builder) {
-        pool = builder.seed(1).seeds(0).start().run(ofSeconds(20));
+        pool = builder.seed(seed()).seeds(0).start().run(ofSeconds(20));
     }
 
     private void replace(int node) {

@@ -9,6 +9,8 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -18,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The times that the manual promises for shared state. Each counts from the call of {@code join}. */
 @SuppressWarnings("FutureReturnValueIgnored") // What the other member reads is the result.
-class StateTimesTest {
+class StateTimesTest implements OneSeed {
     private static final Duration MINUTE = ofMinutes(1);
 
     private SimulatedClusters pool;
@@ -39,23 +41,20 @@ class StateTimesTest {
         pool.run(ofMinutes(3));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @Seeded(2)
     void loneWriteSpreadsWithin400MillisecondsOfTheJoin(long seed) {
         startWithRareGossip(seed);
         assertLoneWriteReachesN0();
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @Seeded(2)
     void loneWriteGoesAheadOfOlderOnesThatFillAnOffer(long seed) {
         startWithRareGossip(seed);
         fill(2, 400, 5000);
         assertLoneWriteReachesN0();
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @Seeded(2)
     void newcomerGetsTheStateWithinTwiceTheTimeOfASlowLink(long seed) {
         pool = SimulatedClusters.of(2).seed(seed).start();
         fill(0, 3000, 1000);
@@ -69,7 +68,7 @@ class StateTimesTest {
     @ParameterizedTest
     @ValueSource(longs = {0, 20, 50, 100, 200})
     void loneWriteGetsPastALeavingSeedToOneThatHasMoved(long millisBetweenJoins) {
-        startWithRareGossip(1);
+        startWithRareGossip(seed());
         pool.powerOff(0).restartElsewhere(0);
         pool.cluster(1).leave();
         pool.await(map(2).put("written alone", new byte[1]), MINUTE);

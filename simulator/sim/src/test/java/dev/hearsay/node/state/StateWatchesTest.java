@@ -10,6 +10,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.MemberFact;
 import dev.hearsay.api.State;
 import dev.hearsay.api.StateChange;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,9 +23,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Watchers see what readers see: expiries, the current contents, and the facts of live members. */
-class StateWatchesTest {
+class StateWatchesTest implements OneSeed {
     private final SimulatedClusters pool =
-            SimulatedClusters.of(3).seed(1).seeds(0).start().run(ofSeconds(5));
+            SimulatedClusters.of(3).seed(seed()).seeds(0).start().run(ofSeconds(5));
     private final List<String> heard = new ArrayList<>();
 
     private State at(int node) {

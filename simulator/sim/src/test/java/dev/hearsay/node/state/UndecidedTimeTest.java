@@ -7,6 +7,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.StateType;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,11 +17,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One member's clock is wrong, and it cannot reach the member whose vote would decide the pool's time. */
-class UndecidedTimeTest {
+class UndecidedTimeTest implements OneSeed {
     @ParameterizedTest(name = "{0} hours ahead")
     @ValueSource(ints = {2, 8760, -2})
     void aMemberWithAWrongClockSeesFactsServicesAndSubscribers(int hours) {
-        SimulatedClusters sim = SimulatedClusters.of(3).seed(1).together().start();
+        SimulatedClusters sim = SimulatedClusters.of(3).seed(seed()).together().start();
         List<Object> received = new ArrayList<>();
         sim.await(sim.cluster(1).state().fact("version", new byte[1]), ofSeconds(5));
         sim.await(sim.cluster(1).services().register(Service.of("orders", 80)), ofSeconds(5));

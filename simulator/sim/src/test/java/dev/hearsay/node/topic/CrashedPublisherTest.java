@@ -8,6 +8,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,13 +20,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A session that breaks off ends with an empty gap, and one that ends in order or goes on does not. */
-class CrashedPublisherTest {
+class CrashedPublisherTest implements OneSeed {
     private static final Duration MINUTE = ofMinutes(1);
     private static final int SUBSCRIBER = 1;
     private static final int PUBLISHER = 2;
 
     private final SimulatedClusters clusters =
-            SimulatedClusters.of(3).seed(1).seeds(0).start().run(ofSeconds(15));
+            SimulatedClusters.of(3).seed(seed()).seeds(0).start().run(ofSeconds(15));
     private final List<String> heard = new ArrayList<>();
 
     @BeforeEach

@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.Codec;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +25,10 @@ class FailedSubscriberTest {
 
     private final List<String> received = new ArrayList<>();
 
-    @SimulatedTest(nodes = 3, seeds = 10)
-    void aJobThatAwaitsItsPublishReachesASubscriberThatReturns(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = start(builder).pause(1).run(ofSeconds(2));
+    @Seeded(10)
+    void aJobThatAwaitsItsPublishReachesASubscriberThatReturns(long seed) {
+        SimulatedClusters clusters =
+                start(SimulatedClusters.of(3).seed(seed)).pause(1).run(ofSeconds(2));
         CompletableFuture<Void> published = publish(clusters);
         awaitVerdict(clusters);
         assertFalse(published.isDone());
@@ -38,9 +39,9 @@ class FailedSubscriberTest {
         assertEquals(List.of("report"), received);
     }
 
-    @SimulatedTest(nodes = 3, seeds = 10)
-    void onlyTheWaitingPublishTimesOutIfTheSubscriberStaysAway(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = start(builder).isolate(1);
+    @Seeded(10)
+    void onlyTheWaitingPublishTimesOutIfTheSubscriberStaysAway(long seed) {
+        SimulatedClusters clusters = start(SimulatedClusters.of(3).seed(seed)).isolate(1);
         CompletableFuture<Void> published = publish(clusters);
         awaitVerdict(clusters);
 
@@ -51,9 +52,9 @@ class FailedSubscriberTest {
         assertInstanceOf(TimeoutException.class, failure.getCause());
     }
 
-    @SimulatedTest(nodes = 3, seeds = 10)
-    void aPublishDoesNotWaitForAKilledSubscriber(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = start(builder).crash(1);
+    @Seeded(10)
+    void aPublishDoesNotWaitForAKilledSubscriber(long seed) {
+        SimulatedClusters clusters = start(SimulatedClusters.of(3).seed(seed)).crash(1);
         CompletableFuture<Void> published = publish(clusters);
         awaitVerdict(clusters);
 

@@ -6,10 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.ShutdownReport;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
-import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,9 +25,10 @@ class SaturatedUplinkTest {
     private final Map<Integer, String> held = new HashMap<>();
     private final List<String> written = new ArrayList<>();
 
-    @SimulatedTest(nodes = MEMBERS, seeds = 5)
-    void aShutdownHandsOverItsPartitionsAndWrites(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.together().start();
+    @Seeded(5)
+    void aShutdownHandsOverItsPartitionsAndWrites(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(MEMBERS).seed(seed).together().start();
         for (int member = 0; member < MEMBERS; member++) {
             clusters.cluster(member)
                     .partitions()

@@ -15,10 +15,10 @@ import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,9 +34,9 @@ class StoppedPublisherTest {
 
     private SimulatedClusters clusters;
 
-    @SimulatedTest(nodes = 3, seeds = 10)
-    void aReturningSubscriberHearsOfTheGapWithinTenSeconds(SimulatedClustersBuilder builder) {
-        List<String> heard = start(builder);
+    @Seeded(10)
+    void aReturningSubscriberHearsOfTheGapWithinTenSeconds(long seed) {
+        List<String> heard = start(SimulatedClusters.of(3).seed(seed));
         publish("a");
         clusters.pause(SUBSCRIBER).run(PATIENCE);
         publish("b");
@@ -48,9 +48,9 @@ class StoppedPublisherTest {
         assertEquals(2, heard.size());
     }
 
-    @SimulatedTest(nodes = 3, seeds = 5)
-    void aJobThatOnlyClosesLeavesAGapEvenIfItsClockIsBehind(SimulatedClustersBuilder builder) {
-        List<String> heard = start(builder);
+    @Seeded(5)
+    void aJobThatOnlyClosesLeavesAGapEvenIfItsClockIsBehind(long seed) {
+        List<String> heard = start(SimulatedClusters.of(3).seed(seed));
         stop(PUBLISHER);
         clusters.pause(SUBSCRIBER)
                 .run(ofSeconds(15))
@@ -62,9 +62,14 @@ class StoppedPublisherTest {
         assertEquals(List.of("gap 1-1"), heard);
     }
 
-    @SimulatedTest(nodes = 3, seeds = 5)
-    void aSubscriptionThatThePublisherCouldNotKnowCounts(SimulatedClustersBuilder builder) {
-        clusters = builder.together().start().isolate(SUBSCRIBER).run(PATIENCE);
+    @Seeded(5)
+    void aSubscriptionThatThePublisherCouldNotKnowCounts(long seed) {
+        clusters = SimulatedClusters.of(3)
+                .seed(seed)
+                .together()
+                .start()
+                .isolate(SUBSCRIBER)
+                .run(PATIENCE);
         List<String> heard = subscribe(SUBSCRIBER);
         publish("a");
         stop(PUBLISHER);
@@ -72,9 +77,14 @@ class StoppedPublisherTest {
         assertEquals(List.of("gap 1-1"), heard);
     }
 
-    @SimulatedTest(nodes = 3, seeds = 3)
-    void aSubscriptionAfterTheLastMessageGetsNoGap(SimulatedClustersBuilder builder) {
-        clusters = builder.together().start().isolate(SUBSCRIBER).run(PATIENCE);
+    @Seeded(3)
+    void aSubscriptionAfterTheLastMessageGetsNoGap(long seed) {
+        clusters = SimulatedClusters.of(3)
+                .seed(seed)
+                .together()
+                .start()
+                .isolate(SUBSCRIBER)
+                .run(PATIENCE);
         publish("a");
         stop(PUBLISHER);
         List<String> heard = subscribe(SUBSCRIBER);
@@ -82,9 +92,9 @@ class StoppedPublisherTest {
         assertEquals(List.of(), heard);
     }
 
-    @SimulatedTest(nodes = 3, seeds = 3)
-    void anInstantSuccessorGetsNoGapForItsPredecessorsMessage(SimulatedClustersBuilder builder) {
-        List<String> heard = start(builder);
+    @Seeded(3)
+    void anInstantSuccessorGetsNoGapForItsPredecessorsMessage(long seed) {
+        List<String> heard = start(SimulatedClusters.of(3).seed(seed));
         clusters.network(Network.fixed(ofMillis(20)));
         publish("a");
         var _ = clusters.cluster(PUBLISHER).topic("news", Codec.TEXT).publish("b");
@@ -96,9 +106,9 @@ class StoppedPublisherTest {
         assertEquals(List.of("a", "b", "c", "gap 3-2"), heard);
     }
 
-    @SimulatedTest(nodes = 3, seeds = 3)
-    void aSuccessorWhoseClockIsBehindGetsNoGapForItsPredecessorsRecord(SimulatedClustersBuilder builder) {
-        start(builder);
+    @Seeded(3)
+    void aSuccessorWhoseClockIsBehindGetsNoGapForItsPredecessorsRecord(long seed) {
+        start(SimulatedClusters.of(3).seed(seed));
         clusters.pause(SUBSCRIBER).run(PATIENCE);
         publish("a");
         stop(PUBLISHER);
@@ -108,9 +118,9 @@ class StoppedPublisherTest {
         assertEquals(List.of(), successor);
     }
 
-    @SimulatedTest(nodes = 3, seeds = 10)
-    void messagesThatAnotherSubscriberHoldsAreNoGap(SimulatedClustersBuilder builder) {
-        List<String> heard = start(builder);
+    @Seeded(10)
+    void messagesThatAnotherSubscriberHoldsAreNoGap(long seed) {
+        List<String> heard = start(SimulatedClusters.of(3).seed(seed));
         subscribe(STAYS);
         clusters.pause(SUBSCRIBER).run(PATIENCE);
         publish("a");
@@ -119,34 +129,34 @@ class StoppedPublisherTest {
         assertEquals(List.of("a"), heard);
     }
 
-    @SimulatedTest(nodes = 3, seeds = 3)
-    void aPublisherThatIsCutOffReportsTheLossDespiteAStateFile(SimulatedClustersBuilder builder) {
-        start(builder.durable());
+    @Seeded(3)
+    void aPublisherThatIsCutOffReportsTheLossDespiteAStateFile(long seed) {
+        start(SimulatedClusters.of(3).seed(seed).durable());
         clusters.isolate(PUBLISHER).run(ofMinutes(1));
         publish("a");
         assertTrue(stop(PUBLISHER).lostData());
     }
 
-    @SimulatedTest(nodes = 3, seeds = 1)
-    void aRecordThatTheStateRefusesIsALoss(SimulatedClustersBuilder builder) {
-        start(builder.state(StateConfig.DEFAULTS.with(b -> b.maxValueBytes = 20)));
+    @Seeded
+    void aRecordThatTheStateRefusesIsALoss(long seed) {
+        start(SimulatedClusters.of(3).seed(seed).state(StateConfig.DEFAULTS.with(b -> b.maxValueBytes = 20)));
         clusters.pause(SUBSCRIBER).run(PATIENCE);
         publish("a");
         assertTrue(stop(PUBLISHER).lostData());
     }
 
-    @SimulatedTest(nodes = 3, seeds = 5)
-    void nothingIsRecordedIfAllSubscribersHaveTheMessages(SimulatedClustersBuilder builder) {
-        start(builder);
+    @Seeded(5)
+    void nothingIsRecordedIfAllSubscribersHaveTheMessages(long seed) {
+        start(SimulatedClusters.of(3).seed(seed));
         String entries = clusters.cluster(STAYS).stats().get("hearsay.state_entries");
         publish("a");
         stop(PUBLISHER);
         assertEquals(entries, clusters.cluster(STAYS).stats().get("hearsay.state_entries"));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 1)
-    void theRecordIsNotTheApplicationsData(SimulatedClustersBuilder builder) {
-        start(builder);
+    @Seeded
+    void theRecordIsNotTheApplicationsData(long seed) {
+        start(SimulatedClusters.of(3).seed(seed));
         clusters.crash(SUBSCRIBER).run(PATIENCE);
         int size = clusters.cluster(STAYS).state().snapshot().size();
         publish("a");
@@ -155,9 +165,9 @@ class StoppedPublisherTest {
         assertEquals(0, stop(STAYS).entriesNotHandedOver());
     }
 
-    @SimulatedTest(nodes = 3, seeds = 1)
-    void aMemberThatHasLeftRefusesToPublish(SimulatedClustersBuilder builder) {
-        start(builder);
+    @Seeded
+    void aMemberThatHasLeftRefusesToPublish(long seed) {
+        start(SimulatedClusters.of(3).seed(seed));
         clusters.await(clusters.cluster(PUBLISHER).leave(), PATIENCE);
         Throwable refusal =
                 assertThrows(CompletionException.class, () -> publish("a")).getCause();

@@ -11,10 +11,10 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,14 +38,15 @@ class TopicCatchUpTest {
 
     private final List<String> received = new ArrayList<>();
 
-    @SimulatedTest(nodes = 3, seeds = 10)
-    void thePublishSucceedsWhenANewSubscriberHasTheHistory(SimulatedClustersBuilder builder) {
-        assertSucceedsAfterTheTimeout(roll(builder, SLOW));
+    @Seeded(10)
+    void thePublishSucceedsWhenANewSubscriberHasTheHistory(long seed) {
+        assertSucceedsAfterTheTimeout(roll(SimulatedClusters.of(3).seed(seed), SLOW));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 10)
-    void thePublishSucceedsWhenAReturningSubscriberHasWhatItMissed(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.together().start();
+    @Seeded(10)
+    void thePublishSucceedsWhenAReturningSubscriberHasWhatItMissed(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(3).seed(seed).together().start();
         subscribe(clusters);
         clusters.run(ofSeconds(5)).pause(SUBSCRIBER).run(ofSeconds(30));
         publishFourMegabytes(clusters);
@@ -58,9 +59,9 @@ class TopicCatchUpTest {
         assertSucceedsAfterTheTimeout(clusters.run(ofSeconds(1)));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 10)
-    void thePublishTimesOutWhenTheTransferHasStalledForTheTimeout(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = roll(builder, SLOW);
+    @Seeded(10)
+    void thePublishTimesOutWhenTheTransferHasStalledForTheTimeout(long seed) {
+        SimulatedClusters clusters = roll(SimulatedClusters.of(3).seed(seed), SLOW);
         CompletableFuture<Void> published = publish(clusters);
 
         clusters.run(ofSeconds(5)).pause(SUBSCRIBER).run(ofSeconds(11));
@@ -68,9 +69,9 @@ class TopicCatchUpTest {
         assertTimedOut(published);
     }
 
-    @SimulatedTest(nodes = 3, seeds = 10)
-    void thePublishWaitsAtMostThirtySecondsLonger(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = roll(builder, VERY_SLOW);
+    @Seeded(10)
+    void thePublishWaitsAtMostThirtySecondsLonger(long seed) {
+        SimulatedClusters clusters = roll(SimulatedClusters.of(3).seed(seed), VERY_SLOW);
         CompletableFuture<Void> published = publish(clusters);
         clusters.run(ofSeconds(39));
         assertFalse(published.isDone());
@@ -80,9 +81,9 @@ class TopicCatchUpTest {
         assertTimedOut(published);
     }
 
-    @SimulatedTest(nodes = 3, seeds = 10)
-    void aShutdownWaitsNoLongerThanTheTimeout(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = roll(builder, VERY_SLOW);
+    @Seeded(10)
+    void aShutdownWaitsNoLongerThanTheTimeout(long seed) {
+        SimulatedClusters clusters = roll(SimulatedClusters.of(3).seed(seed), VERY_SLOW);
         CompletableFuture<Void> published = publish(clusters);
 
         clusters.await(clusters.terminate(PUBLISHER), ofSeconds(15));
@@ -90,14 +91,14 @@ class TopicCatchUpTest {
         assertTimedOut(published);
     }
 
-    @SimulatedTest(nodes = 3, seeds = 5)
-    void aHandlerThatAwaitsItsPublishDoesNotCostTheShutdownItsPartitions(SimulatedClustersBuilder builder) {
-        assertShutdownLosesNothing(builder, 1);
+    @Seeded(5)
+    void aHandlerThatAwaitsItsPublishDoesNotCostTheShutdownItsPartitions(long seed) {
+        assertShutdownLosesNothing(SimulatedClusters.of(3).seed(seed), 1);
     }
 
-    @SimulatedTest(nodes = 3, seeds = 3)
-    void twentyWaitsInARowDoNotCostTheShutdownItsPartitions(SimulatedClustersBuilder builder) {
-        assertShutdownLosesNothing(builder, 20);
+    @Seeded(3)
+    void twentyWaitsInARowDoNotCostTheShutdownItsPartitions(long seed) {
+        assertShutdownLosesNothing(SimulatedClusters.of(3).seed(seed), 20);
     }
 
     private void assertShutdownLosesNothing(SimulatedClustersBuilder builder, int publishes) {

@@ -5,9 +5,8 @@ import static org.junit.jupiter.api.Assertions.fail;
 import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
-import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.stream.IntStream;
 
@@ -25,9 +24,10 @@ class TopicNewcomersTest {
     };
 
     /** A newcomer may get the history from another newcomer, which cannot yet say where the history ends. */
-    @SimulatedTest(nodes = 6, seeds = 30)
-    void historyOfARestartedPublisherIsNoGapToNewSubscribers(SimulatedClustersBuilder builder) {
-        SimulatedClusters clusters = builder.seeds(0, 1, 2, 3, 4, 5).start();
+    @Seeded(30)
+    void historyOfARestartedPublisherIsNoGapToNewSubscribers(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(6).seed(seed).seeds(0, 1, 2, 3, 4, 5).start();
         IntStream.range(2, 6).forEach(clusters::crash);
         clusters.cluster(0).topic("news").subscribe(REFUSES_GAPS);
         clusters.run(Duration.ofSeconds(2));

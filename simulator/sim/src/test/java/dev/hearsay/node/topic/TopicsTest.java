@@ -13,6 +13,7 @@ import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.Topic;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import java.nio.ByteBuffer;
@@ -26,11 +27,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Topics in virtual time. */
@@ -130,10 +129,6 @@ class TopicsTest {
                 .sum();
     }
 
-    static LongStream seeds() {
-        return LongStream.rangeClosed(1, Integer.getInteger("hearsay.topic.seeds", 5));
-    }
-
     @Test
     void theFirstMessageBuildsATreeThatTheOthersFollow() {
         start(SimulatedClusters.of(21));
@@ -194,8 +189,7 @@ class TopicsTest {
         assertEquals(range(61, 160), late.values);
     }
 
-    @ParameterizedTest
-    @MethodSource("seeds")
+    @Seeded(5)
     void burstsSurviveChangesOfParents(long seed) {
         start(SimulatedClusters.of(10).seed(seed).loss(0.05));
         Random random = new Random(seed);
@@ -248,8 +242,7 @@ class TopicsTest {
         assertEquals(0, total("missed"));
     }
 
-    @ParameterizedTest
-    @MethodSource("seeds")
+    @Seeded(5)
     void lossSplitsPausesAndRestartsLoseNothingOfLivingPublishers(long seed) {
         start(SimulatedClusters.of(10).seed(seed).loss(0.05));
         Random random = new Random(seed);

@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Latency;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.SimNode;
@@ -29,9 +32,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Sixty members in zones hear five messages a second from n0. {@code -Dhearsay.faults=200} repeats each fault that often. */
+/** Sixty members in zones hear five messages a second from n0. */
 @Tag("slow")
-class ZoneTopicsTest {
+class ZoneTopicsTest implements OneSeed {
     private static final int MEMBERS = 60;
     private static final int PAYLOAD = 20_000;
 
@@ -44,7 +47,7 @@ class ZoneTopicsTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 40})
     void aMessageEntersEachZoneAtMostTwiceAlsoAfterARollingRestart(int millis) {
-        start(1, 20, millis, node -> true);
+        start(seed(), 20, millis, node -> true);
         assertAcross(5);
         for (int node = 1; node < MEMBERS; node++) {
             pool.await(pool.cluster(node).leave(), ofSeconds(10));
@@ -57,15 +60,16 @@ class ZoneTopicsTest {
         assertAcross(5);
     }
 
+    @Seeded(2)
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void deliveryGoesOnWhenBothEntriesOfAZoneDieOrHang(boolean hang) {
+    void deliveryGoesOnWhenBothEntriesOfAZoneDieOrHang(boolean hang, RandomSeeds seeds) {
         long worst = 0;
-        for (int seed = 1; seed <= Integer.getInteger("hearsay.faults", 2); seed++) {
+        for (long seed : seeds) {
             start(seed, 20, seed % 4 < 2 ? 1 : 40, node -> node > 0);
             publish(10);
             // Even seeds strike the publisher's zone.
-            for (int entry : entries(seed % 2)) {
+            for (int entry : entries((int) (seed % 2))) {
                 heard[entry] = -1;
                 if (hang) {
                     pool.pause(entry);
@@ -75,7 +79,7 @@ class ZoneTopicsTest {
             }
             publish(50);
             assertAcross(5);
-            assertTrue(slowestNanos < ofSeconds(3).toNanos(), "seed " + seed + ": " + slowestNanos + " ns");
+            assertTrue(slowestNanos < ofSeconds(3).toNanos(), slowestNanos + " ns");
             worst = Math.max(worst, slowestNanos);
         }
         System.out.println("worst delay: " + worst / 1_000_000 + " ms");
@@ -83,7 +87,7 @@ class ZoneTopicsTest {
 
     @Test
     void aZoneIsServedWhileItsEntriesCannotReachTheOthers() {
-        start(1, 20, 1, node -> true);
+        start(seed(), 20, 1, node -> true);
         publish(10);
         for (int entry : entries(1)) {
             IntStream.range(0, MEMBERS).filter(node -> node / 20 != 1).forEach(node -> pool.cutLink(entry, node));
@@ -96,14 +100,14 @@ class ZoneTopicsTest {
 
     @Test
     void aPublisherWithoutSubscribersInItsZoneReachesTheOthersAtOnce() {
-        start(1, 20, 1, node -> node >= 20);
+        start(seed(), 20, 1, node -> node >= 20);
         assertAcross(5);
         assertTrue(slowestNanos < ofMillis(200).toNanos());
     }
 
     @Test
     void membersWithoutAZoneAreServedAtOnceAndTheTreeFollowsNewTags() {
-        start(1, 20, 1, node -> true);
+        start(seed(), 20, 1, node -> true);
         for (int node = 0; node < MEMBERS; node += 2) {
             pool.await(pool.cluster(node).removeTag("zone"), ofSeconds(1));
         }
@@ -118,7 +122,7 @@ class ZoneTopicsTest {
 
     @Test
     void aZoneForEachMemberMakesNoFullMesh() {
-        start(1, 1, 1, node -> true);
+        start(seed(), 1, 1, node -> true);
         Set<Integer> told = new HashSet<>();
         LinkAccess.tap(pool, (from, to, chunk) -> told.add(from.index() * MEMBERS + to.index()));
         publish(10);
@@ -126,7 +130,7 @@ class ZoneTopicsTest {
         assertTrue(told.size() < MEMBERS * MEMBERS / 2, told.size() + " edges");
     }
 
-    private void start(int seed, int zoneSize, int millis, IntPredicate subscribes) {
+    private void start(long seed, int zoneSize, int millis, IntPredicate subscribes) {
         Network far = Network.lan().withLatency(Latency.uniform(ofMillis(millis), ofMillis(millis + 1)));
         pool = SimulatedClusters.of(MEMBERS)
                 .seed(seed)
@@ -211,7 +215,7 @@ class ZoneTopicsTest {
     private void assertAcross(int most) {
         double payloads = payloadsAcross();
         System.out.println("payloads across: " + payloads);
-        assertTrue(payloads >= 2 && payloads <= most, "seed " + pool.seed() + ": " + payloads + " payloads across");
+        assertTrue(payloads >= 2 && payloads <= most, payloads + " payloads across");
     }
 
     private void assertAllHeard() {

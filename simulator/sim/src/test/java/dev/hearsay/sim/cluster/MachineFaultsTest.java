@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -143,15 +144,13 @@ class MachineFaultsTest {
                 payload, clusters.await(clusters.cluster(0).request("n1", RequestType.ECHO, payload), SECOND));
     }
 
-    @Test
-    void a_cut_link_without_a_helper_breaks_no_invariant() {
-        for (int seed = 1; seed <= 5; seed++) {
-            SimulatedClusters clusters =
-                    SimulatedClusters.of(3).seed(seed).together().start();
-            clusters.crash(2).cutLink(0, 1).run(MINUTE.multipliedBy(3));
-            assertFalse(clusters.connected(0, 1));
-            assertFalse(clusters.cluster(0).member("n1").orElseThrow().status().live());
-        }
+    @Seeded(5)
+    void a_cut_link_without_a_helper_breaks_no_invariant(long seed) {
+        SimulatedClusters clusters =
+                SimulatedClusters.of(3).seed(seed).together().start();
+        clusters.crash(2).cutLink(0, 1).run(MINUTE.multipliedBy(3));
+        assertFalse(clusters.connected(0, 1));
+        assertFalse(clusters.cluster(0).member("n1").orElseThrow().status().live());
     }
 
     @Test

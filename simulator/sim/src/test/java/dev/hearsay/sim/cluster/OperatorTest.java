@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.State;
 import dev.hearsay.api.internal.LocalState;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.cluster.Operator.Stop;
 import java.time.Duration;
@@ -17,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class OperatorTest {
+class OperatorTest implements OneSeed {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private final List<Integer> started = new ArrayList<>();
@@ -40,7 +43,7 @@ class OperatorTest {
     @ParameterizedTest
     @EnumSource
     void a_rolling_restart_goes_through_all_machines_in_groups(Stop how) {
-        SimulatedClusters clusters = deployment(1);
+        SimulatedClusters clusters = deployment(seed());
         List<Long> running = new ArrayList<>();
         new Operator(
                         clusters,
@@ -51,10 +54,10 @@ class OperatorTest {
         assertEquals(List.of(4L, 5L, 4L, 5L, 5L), running);
     }
 
-    @Test
-    void the_seed_decides_the_order_of_a_full_restart() {
+    @Seeded(3)
+    void the_seed_decides_the_order_of_a_full_restart(RandomSeeds seeds) {
         Set<List<Integer>> orders = new HashSet<>();
-        for (long seed = 1; seed <= 3; seed++) {
+        for (long seed : seeds) {
             started.clear();
             SimulatedClusters clusters = deployment(seed);
             new Operator(clusters, started::add).fullRestart(Stop.KILL, Duration.ofDays(3), Duration.ofSeconds(2));
@@ -67,7 +70,7 @@ class OperatorTest {
 
     @Test
     void a_deployment_scales_to_zero_and_back_and_a_new_machine_begins_empty() {
-        SimulatedClusters clusters = deployment(1);
+        SimulatedClusters clusters = deployment(seed());
         Operator operator = new Operator(clusters, started::add).scaleTo(0, Stop.LEAVE);
         assertTrue(clusters.simulation().nodes().stream().allMatch(SimNode::hasLeft));
         operator.scaleTo(2, Stop.LEAVE).replace(1);

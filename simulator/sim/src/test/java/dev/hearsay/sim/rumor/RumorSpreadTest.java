@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Config;
 import dev.hearsay.seeds.OtherJvm;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Latency;
 import dev.hearsay.sim.Network;
 import java.time.Duration;
@@ -128,19 +130,19 @@ class RumorSpreadTest {
     }
 
     /** Demers et al. 1987, section 1.4: push misses the share s = e^-m, m the copies sent for each node, here 5 by each that hears. */
-    @Test
-    void with_too_low_a_transmit_limit_push_misses_the_share_of_nodes_that_demers_law_says() {
+    @Seeded(10)
+    void with_too_low_a_transmit_limit_push_misses_the_share_of_nodes_that_demers_law_says(RandomSeeds seeds) {
         Config brief =
                 Config.lan().toBuilder().retransmitMult(1).gossipFanout(2).build();
         int missed = 0;
-        for (int seed = 1; seed <= 10; seed++) {
+        for (long seed : seeds) {
             RumorResult result = pushTo(MANY).config(brief).seed(seed).run();
             assertEquals(5, result.transmitLimit());
             assertEquals(MANY, result.informed() + result.residue());
             missed += result.residue();
         }
         // s = e^-5(1 - s) has the solution 0.00698.
-        assertEquals(0.00698 * 10 * MANY, missed, 100);
+        assertEquals(0.00698 * seeds.size() * MANY, missed, 10.0 * seeds.size());
     }
 
     @Test

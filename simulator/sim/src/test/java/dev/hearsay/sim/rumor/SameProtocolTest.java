@@ -8,6 +8,8 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Message;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.Simulation;
@@ -15,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** A rumor against a user event in a {@link Simulation}, whose nodes are whole. */
 @Tag("slow")
@@ -95,18 +96,19 @@ class SameProtocolTest {
      * a run. The delays have the same distribution: at no time does the share of those that have heard differ by more than 0.02. (Seen in
      * 200 runs: 0.005.)
      */
-    @Test
-    void a_rumor_spreads_as_a_user_event_does_among_whole_nodes() {
+    @Seeded(SEEDS)
+    void a_rumor_spreads_as_a_user_event_does_among_whole_nodes(RandomSeeds seeds) {
         Seen whole = new Seen();
         Seen rumor = new Seen();
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (long seed : seeds) {
             whole.whole(seed);
             rumor.rumor(seed);
         }
+        int all = seeds.size() * NODES;
         for (Seen seen : List.of(whole, rumor)) {
             int informed = seen.delays.size();
-            assertTrue(informed >= SEEDS * NODES - 5 && informed <= SEEDS * NODES, () -> informed + " have heard");
-            assertEquals(12L * informed + 32 * SEEDS, seen.copies);
+            assertTrue(informed >= all - 5 * seeds.size() / SEEDS && informed <= all, () -> informed + " have heard");
+            assertEquals(12L * informed + 32L * seeds.size(), seen.copies);
         }
         for (double millis = 0.5; millis < 300; millis *= 1.2) {
             double at = millis;

@@ -8,19 +8,17 @@ import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
+import dev.hearsay.seeds.Seeded;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class CollectionSizesTest {
     private static final int KEYS = 20;
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @Seeded(3)
     void sizes_are_what_counting_gives_at_any_time(long seed) {
         Random random = new Random(seed);
         NavigableMap<EntryId, Entry> entries = new TreeMap<>();
