@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -23,20 +24,14 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FinishTest {
     private static final Duration HOUR = Duration.ofHours(1);
 
     private SimulatedClusters sim = SimulatedClusters.of(4).together().start();
-
-    static LongStream seeds() {
-        return LongStream.rangeClosed(1, Integer.getInteger("hearsay.seeds", 80) / 4);
-    }
 
     private SharedModel model(int node) {
         return Models.of(sim.cluster(node)).model("m");
@@ -154,8 +149,7 @@ class FinishTest {
     }
 
     /** Limits run out while others arrive, so several members try to collect, each with another view. */
-    @ParameterizedTest
-    @MethodSource("seeds")
+    @Seeded(20)
     void survivorsGetOneModelThoughCallsRaceAndAMemberCrashes(long seed) {
         sim = SimulatedClusters.of(5)
                 .seed(seed)

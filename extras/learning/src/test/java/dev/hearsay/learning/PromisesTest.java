@@ -7,6 +7,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -18,11 +19,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks the promises of docs/modules/learning.md on slow links, while members crash, freeze and are cut off. All values of a posted model are
@@ -40,12 +38,7 @@ class PromisesTest {
 
     private static final Tensors NOT_FINITE = constant(Float.POSITIVE_INFINITY);
 
-    static LongStream seeds() {
-        return LongStream.rangeClosed(1, Math.max(1, Integer.getInteger("hearsay.seeds", 80) / 40));
-    }
-
-    @ParameterizedTest
-    @MethodSource("seeds")
+    @Seeded(2)
     void thePromisesHoldUnderFaults(long seed) {
         Run run = new Run(seed);
         run.disturb(10);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.StateChange;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.Tunnels;
 import java.util.ArrayList;
@@ -45,10 +46,10 @@ class CollectorsTest {
         assertEquals(0, clears(20));
     }
 
-    @Test
-    void an_instance_that_stays_stranded_costs_the_group_a_fixed_rate() {
+    @Seeded
+    void an_instance_that_stays_stranded_costs_the_group_a_fixed_rate(long seed) {
         Instances large =
-                new Instances(Tunnels.withheldFrom(SimulatedClusters.of(20).seed(1)));
+                new Instances(Tunnels.withheldFrom(SimulatedClusters.of(20).seed(seed)));
         List<Integer> order = rank(20);
         large.sim
                 .cutLink(order.get(19), order.get(0))

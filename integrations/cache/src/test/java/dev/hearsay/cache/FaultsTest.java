@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.List;
@@ -16,16 +17,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FaultsTest {
     private final Instances app = new Instances(3, 1);
     private final SimulatedClusters sim = app.sim;
 
-    @ParameterizedTest(name = "seed {0}, n{1} cut off")
-    @CsvSource({"1,2", "2,1", "3,0"})
-    void a_thousand_evictions_with_a_partition_leave_no_old_value(long seed, int cutOff) {
+    @Seeded(3)
+    void a_thousand_evictions_with_a_partition_leave_no_old_value(long seed) {
+        int cutOff = Math.floorMod(-seed, 3);
         Instances run = new Instances(3, seed);
         Random random = new Random(seed);
         boolean apart = false;
@@ -53,27 +53,25 @@ class FaultsTest {
         assertTrue(run.keepsValues(cutOff));
     }
 
-    @Test
-    void the_bound_holds_under_random_faults() {
-        for (int seed = 0; seed < Integer.getInteger("cache.seeds", 3); seed++) {
-            Instances run = new Instances(5, seed);
-            Random random = new Random(seed);
-            for (int fault = 0; fault < 6; fault++) {
-                int paused = random.nextInt(5);
-                run.sim
-                        .heal()
-                        .loss(random.nextDouble() / 2)
-                        .isolate(random.nextInt(5))
-                        .pause(paused);
-                for (int step = random.nextInt(90); step > 0; step--) {
-                    run.change((paused + 1 + random.nextInt(4)) % 5, random.nextInt(30));
-                    run.sim.run(ofMillis(100));
-                    for (int key = 0; key < 30; key++) {
-                        run.assertNoOlderThan(Instances.BOUND, random.nextInt(5), key);
-                    }
+    @Seeded(3)
+    void the_bound_holds_under_random_faults(long seed) {
+        Instances run = new Instances(5, seed);
+        Random random = new Random(seed);
+        for (int fault = 0; fault < 6; fault++) {
+            int paused = random.nextInt(5);
+            run.sim
+                    .heal()
+                    .loss(random.nextDouble() / 2)
+                    .isolate(random.nextInt(5))
+                    .pause(paused);
+            for (int step = random.nextInt(90); step > 0; step--) {
+                run.change((paused + 1 + random.nextInt(4)) % 5, random.nextInt(30));
+                run.sim.run(ofMillis(100));
+                for (int key = 0; key < 30; key++) {
+                    run.assertNoOlderThan(Instances.BOUND, random.nextInt(5), key);
                 }
-                run.sim.resume(paused);
             }
+            run.sim.resume(paused);
         }
     }
 

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Condition;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.core.Config;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,11 +26,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Silence is not death: n2 is cut off from n0 and n1, and goes on writing. Heartbeats expire within an hour. */
 @Tag("slow")
-class LongSplitTest {
+class LongSplitTest implements OneSeed {
     private static final Duration FORGETS = ofMinutes(90);
 
     private final Instances app = new Instances(SimulatedClusters.of(3)
-            .seed(Long.getLong("hearsay.seed", 1))
+            .seed(seed())
             .config(Config.lan().toBuilder().reapFailedAfter(FORGETS).build()));
     private final SimulatedClusters sim = app.sim;
 

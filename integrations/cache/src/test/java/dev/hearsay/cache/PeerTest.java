@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.cache.Heartbeat.Sender;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.Arrays;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A peer is heard at 100 s. Further heartbeats and changes of the member list then arrive in various orders. */
-class PeerTest {
+class PeerTest implements OneSeed {
     private static final long SECOND = 1_000_000_000;
     private static final long HEARD = 100 * SECOND;
     private static final long SESSION = 7;
@@ -27,7 +28,7 @@ class PeerTest {
     private final Group group = new Group(null, "group", 2 * SECOND, 60 * SECOND, false, () -> 0);
     private final LocalCaches caches = new LocalCaches(group);
     private final Entries<Integer, String> rows = new Entries<>(1, Caffeine.newBuilder());
-    private final SimulatedClusters sim = SimulatedClusters.of(1).seed(1).start();
+    private final SimulatedClusters sim = SimulatedClusters.of(1).seed(seed()).start();
     private final ClusterMember first = sim.cluster(0).self();
     private final ClusterMember second = sim.crash(0).restart(0).self();
     private final ClusterMember third = sim.crash(0).restart(0).self();

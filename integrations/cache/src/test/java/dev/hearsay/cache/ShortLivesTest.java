@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,11 +17,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs that join, invalidate and end. n0 stays and reads. n1 stays and has no caches. */
 @Tag("slow")
-class ShortLivesTest {
+class ShortLivesTest implements OneSeed {
     private static final int JOBS = 40;
     private static final int KEYS = 20;
 
-    private final SimulatedClusters sim = SimulatedClusters.of(2 + JOBS).seed(1).start();
+    private final SimulatedClusters sim =
+            SimulatedClusters.of(2 + JOBS).seed(seed()).start();
     private final ClusterCache<Integer, String> reader = caches(0).cache("rows");
 
     ShortLivesTest() {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Seeds;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,9 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Invalidations from a process that is not in the reader's member list. The reader is n0. */
-class UnlistedSendersTest {
-    private static final long SEED = Long.getLong("hearsay.seed", 1);
-
+class UnlistedSendersTest implements OneSeed {
     private static void stop(SimulatedClusters sim, int node) {
         sim.await(sim.cluster(node).leave(), ofSeconds(30));
         sim.crash(node);
@@ -32,13 +31,13 @@ class UnlistedSendersTest {
             app.read(0, key);
             app.change(writer, key);
             app.sim.run(Instances.BOUND);
-            assertEquals(1, app.read(0, key), "key " + key + " with seed " + SEED);
+            assertEquals(1, app.read(0, key), "key " + key);
         }
     }
 
     @Test
     void boundHoldsWhileTheReaderIsNotReady() {
-        Instances app = new Instances(3, SEED);
+        Instances app = new Instances(3, seed());
         stop(app.sim, 0);
         app.sim.run(ofSeconds(2)).pause(1).restartElsewhere(0).seeds(Seeds.of("n1"));
         open(app, 0);
@@ -51,7 +50,7 @@ class UnlistedSendersTest {
 
     @Test
     void valuesLoadedBeforeASlowJoinStayCached() {
-        Instances app = new Instances(2, SEED);
+        Instances app = new Instances(2, seed());
         stop(app.sim, 0);
         app.sim.pause(1).restart(0).seeds(Seeds.of("n1"));
         open(app, 0);
@@ -62,7 +61,7 @@ class UnlistedSendersTest {
 
     @Test
     void boundHoldsForInstancesThatOnlyTheStateFileNames() {
-        Instances app = new Instances(SimulatedClusters.of(3).seed(SEED).durable());
+        Instances app = new Instances(SimulatedClusters.of(3).seed(seed()).durable());
         stop(app.sim, 0);
         app.sim.isolate(0).restart(0);
         open(app, 0);
@@ -74,7 +73,7 @@ class UnlistedSendersTest {
     @ParameterizedTest(name = "the split heals: {0}")
     @ValueSource(booleans = {true, false})
     void readerThatJoinsDuringASplitWaitsAsLongAsTheOthers(boolean heals) {
-        Instances app = new Instances(4, SEED);
+        Instances app = new Instances(4, seed());
         stop(app.sim, 0);
         app.sim.isolate(3).run(ofSeconds(20)).await(app.sim.restart(0).join("n1"), ofSeconds(5));
         open(app, 0);
@@ -104,8 +103,8 @@ class UnlistedSendersTest {
         assertTrue(app.keepsValues(0));
     }
 
-    private static Instances readerJoinsDuringASplit() {
-        Instances app = new Instances(4, SEED);
+    private Instances readerJoinsDuringASplit() {
+        Instances app = new Instances(4, seed());
         stop(app.sim, 0);
         app.sim.isolate(3).run(ofSeconds(20)).await(app.sim.restart(0).join("n1"), ofSeconds(5));
         open(app, 0);
@@ -117,7 +116,7 @@ class UnlistedSendersTest {
     @ParameterizedTest(name = "{0} s into the split")
     @ValueSource(ints = {2, 4, 7, 10, 15, 30})
     void boundHoldsWhetherTheOtherSideIsAliveSuspectOrFailed(int seconds) {
-        Instances app = new Instances(4, SEED);
+        Instances app = new Instances(4, seed());
         stop(app.sim, 0);
         app.sim.partition(List.of(0, 1), List.of(2, 3)).run(ofSeconds(seconds));
         app.sim.restart(0).seeds(Seeds.of("n1", "n2", "n3"));
@@ -132,7 +131,7 @@ class UnlistedSendersTest {
     @ParameterizedTest(name = "the reader is paused: {0}")
     @ValueSource(booleans = {true, false})
     void nextRunOfAJobDoesNotHideTheRunThatTheReaderMissed(boolean paused) {
-        SimulatedClusters sim = SimulatedClusters.of(3).seed(SEED).start();
+        SimulatedClusters sim = SimulatedClusters.of(3).seed(seed()).start();
         sim.await(sim.crash(2).cluster(1).join("n0"), ofSeconds(5));
         ClusterCache<Integer, String> reader = rows(sim, 0);
         runJob(sim, 0);
@@ -142,7 +141,7 @@ class UnlistedSendersTest {
         runJob(sim, 1);
         runJob(sim, 2);
         (paused ? sim.resume(0) : sim.heal()).run(ofSeconds(15));
-        assertNull(reader.getIfPresent(1), "seed " + SEED);
+        assertNull(reader.getIfPresent(1));
     }
 
     private static ClusterCache<Integer, String> rows(SimulatedClusters sim, int node) {
@@ -160,7 +159,7 @@ class UnlistedSendersTest {
 
     @Test
     void returnOfAMemberWithoutCachesClearsNothing() {
-        Instances app = new Instances(3, SEED);
+        Instances app = new Instances(3, seed());
         app.caches.get(2).close();
         app.sim.run(ofSeconds(2)).isolate(2).run(ofSeconds(20));
         app.read(0, 1);
@@ -171,7 +170,7 @@ class UnlistedSendersTest {
 
     @Test
     void endOfTheBoundIsLoggedEvenIfNothingIsCached() {
-        Instances app = new Instances(3, SEED);
+        Instances app = new Instances(3, seed());
         app.caches.get(0).close();
         app.builder(0).giveUpAfter(ofSeconds(20)).start();
         try (LogLines log = new LogLines()) {

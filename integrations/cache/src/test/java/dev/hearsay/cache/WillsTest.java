@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -16,11 +17,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A job on n2 is replaced by a namesake before the reader n0 hears of it. n1 has no caches. */
 @Tag("slow")
-class WillsTest {
+class WillsTest implements OneSeed {
     private static final int UNCHANGED = -1;
 
-    private final SimulatedClusters sim =
-            SimulatedClusters.of(3).seed(Long.getLong("hearsay.seed", 1)).start();
+    private final SimulatedClusters sim = SimulatedClusters.of(3).seed(seed()).start();
     private final ClusterCache<Integer, String> reader = open(0).cache("rows");
 
     WillsTest() {

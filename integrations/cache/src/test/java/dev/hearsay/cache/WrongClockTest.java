@@ -9,6 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Seeds;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -17,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class WrongClockTest {
-    private final SimulatedClusters sim = SimulatedClusters.of(3).seed(1).start();
+class WrongClockTest implements OneSeed {
+    private final SimulatedClusters sim = SimulatedClusters.of(3).seed(seed()).start();
 
     @ParameterizedTest(name = "n2 is {0} minutes ahead")
     @ValueSource(ints = {-2, 2})
@@ -78,11 +81,14 @@ class WrongClockTest {
 
     /** The instance may not learn of its predecessor's heartbeat, or of the cluster's time. */
     @Tag("slow")
+    @Seeded(
+            value = 2,
+            always = {40, 41, 42, 43, 44, 45, 46, 47, 48, 49})
     @ParameterizedTest(name = "{0} s back")
     @ValueSource(ints = {100, 7200})
-    void shortLifeWithAClockThatIsSetBackLosesNothingUnderPacketLoss(int seconds) {
-        for (int seed = 40; seed < 40 + Integer.getInteger("cache.seeds", 10); seed++) {
-            Instances app = new Instances(2 + seed % 2, seed);
+    void shortLifeWithAClockThatIsSetBackLosesNothingUnderPacketLoss(int seconds, RandomSeeds seeds) {
+        for (long seed : seeds) {
+            Instances app = new Instances(2 + (int) (seed % 2), seed);
             app.change(1, 1);
             app.sim.run(ofSeconds(70)).await(app.sim.cluster(1).leave(), ofSeconds(30));
             app.read(0, 2);
@@ -97,13 +103,13 @@ class WrongClockTest {
             app.change(1, 2);
             ClusterMember job = app.sim.cluster(1).self();
             app.sim
-                    .run(ofMillis(seed % 5 * seed % 7 * 5L))
+                    .run(ofMillis(seed % 5 * seed % 7 * 5))
                     .await(app.sim.cluster(1).shutdown(), ofSeconds(60));
             app.sim.crash(1).loss(0).run(ofSeconds(20));
 
             // A process that has reached nobody is lost with any clock.
             if (app.sim.cluster(0).member("n1").orElseThrow().isSameProcess(job)) {
-                assertNull(app.rows(0).getIfPresent(2), "seed " + seed);
+                assertNull(app.rows(0).getIfPresent(2));
             }
         }
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,9 +48,8 @@ class WaitTest {
         return news.path("messages").findValuesAsText("untrusted_text");
     }
 
-    @Test
-    void aClientWithCursorsReadsEachMessageOnceWhicheverWaitsItAbandons() {
-        long seed = Long.getLong("hearsay.seed", 1);
+    @Seeded
+    void aClientWithCursorsReadsEachMessageOnceWhicheverWaitsItAbandons(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         List<String> sent = new ArrayList<>();
         List<String> read = new ArrayList<>();
@@ -65,7 +65,7 @@ class WaitTest {
             }
         }
         sent.forEach(each -> read.addAll(texts(news(0))));
-        assertEquals(sent, read, "a message is lost or repeated with seed " + seed);
+        assertEquals(sent, read, "a message is lost or repeated");
     }
 
     @Test

@@ -10,31 +10,24 @@ import dev.hearsay.gossipsub.MessageIds;
 import dev.hearsay.gossipsub.Peer;
 import dev.hearsay.gossipsub.testing.Liar;
 import dev.hearsay.gossipsub.testing.SimulatedPeers;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("slow")
-class CoinInVirtualTimeTest {
+class CoinInVirtualTimeTest implements OneSeed {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Wallet ALICE = new Wallet("alice");
     private static final Wallet BOB = new Wallet("bob");
 
-    private final SimulatedPeers network = SimulatedPeers.withSeed(1);
+    private final SimulatedPeers network = SimulatedPeers.withSeed(seed());
 
-    static LongStream seeds() {
-        // A run takes as long as about forty of the cluster's.
-        return LongStream.rangeClosed(1, Math.max(1, Long.getLong("hearsay.seeds", 80) / 40));
-    }
-
-    @ParameterizedTest
-    @MethodSource("seeds")
+    @Seeded(2)
     void honestChainsConvergeAndOnlyLiarsLoseScore(long seed) {
         List<String> lines = new ArrayList<>();
         try (Story story = new Story(new Virtual(SimulatedPeers.withSeed(seed)), lines::add)) {

@@ -7,16 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.message.QuorumException;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("slow")
 class DynamoTest {
@@ -101,12 +99,7 @@ class DynamoTest {
         assertOnlyOwnersHold(nodes, "all");
     }
 
-    static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("dynamo.seeds", 5));
-    }
-
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
+    @Seeded(5)
     void noAcknowledgedItemIsLostUnderLossAndSplits(long seed) {
         Nodes troubled = new Nodes(seed);
         Set<String> acknowledged = new TreeSet<>();

@@ -8,26 +8,18 @@ import dev.hearsay.gossipsub.Scoring;
 import dev.hearsay.gossipsub.router.Footprint;
 import dev.hearsay.gossipsub.router.RouterConfig;
 import dev.hearsay.gossipsub.trial.OpenAttackRun;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** What routers achieve together, under the {@link Checkers}. A hundredth of {@code -Dhearsay.seeds} is run. */
+/** What routers achieve together, under the {@link Checkers}. */
 @Tag("slow")
 class PromisesTest {
-    static LongStream seeds() {
-        Long only = Long.getLong("hearsay.seed");
-        int count = Math.max(1, Integer.getInteger("hearsay.seeds", 200) / 100);
-        return only == null ? LongStream.rangeClosed(1, count) : LongStream.of(only);
-    }
-
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
+    @Seeded(value = 1, full = 2)
     void nobodyIsGraylistedWithoutAttackersDownToATenthOfTheRate(long seed) {
         for (double share : new double[] {1, 0.1}) {
             CalmRun run = CalmRun.of(share, 30, 30, seed);
@@ -37,16 +29,14 @@ class PromisesTest {
     }
 
     /** Its links carry messages one way only, so P3 prunes some honest peers. */
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
+    @Seeded(value = 1, full = 2)
     void aSinglePublisherLosesNothing(long seed) {
         CalmRun run = CalmRun.of(1, 1, 30, seed);
         assertEquals(0, run.deliveries().lost());
         assertTrue(run.lowestScore() > Scoring.defaults().gossipThreshold(), run::toString);
     }
 
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
+    @Seeded(value = 1, full = 2)
     void liarsAreCutOutAndHonestMessagesArrive(long seed) {
         PeerNetwork network = new PeerNetwork(seed).expectPerSecond(10);
         network.observe(new Checkers(network));

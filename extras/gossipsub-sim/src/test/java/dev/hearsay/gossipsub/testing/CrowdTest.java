@@ -11,6 +11,7 @@ import dev.hearsay.gossipsub.PeerMessage;
 import dev.hearsay.gossipsub.PeerTopic;
 import dev.hearsay.gossipsub.Verdict;
 import dev.hearsay.gossipsub.testing.HonestNetwork.Member;
+import dev.hearsay.seeds.OneSeed;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,10 +26,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many peers, topics or messages at once, in virtual time. */
 @Tag("slow")
-class CrowdTest {
+class CrowdTest implements OneSeed {
     private static final String SEED = HonestNetwork.SEED;
 
-    private final HonestNetwork honest = new HonestNetwork(Long.getLong("hearsay.seed", 1));
+    private final HonestNetwork honest = new HonestNetwork(seed());
     private final SimulatedPeers network = honest.network;
 
     @ParameterizedTest

@@ -12,6 +12,7 @@ import dev.hearsay.gossipsub.MessageIds;
 import dev.hearsay.gossipsub.Peer;
 import dev.hearsay.gossipsub.PeerMessage;
 import dev.hearsay.gossipsub.PeerTopic;
+import dev.hearsay.seeds.OneSeed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,11 +23,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whom a peer dials, and when. All addresses are those of the virtual network. */
-class DiscoveryTest {
+class DiscoveryTest implements OneSeed {
     private static final String ANY = "/ip4/0.0.0.0/tcp/4001";
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    private final SimulatedPeers network = SimulatedPeers.withSeed(Long.getLong("hearsay.seed", 3));
+    private final SimulatedPeers network = SimulatedPeers.withSeed(seed());
 
     @ParameterizedTest
     @CsvSource({

@@ -13,6 +13,7 @@ import dev.hearsay.gossipsub.Peer;
 import dev.hearsay.gossipsub.PeerMessage;
 import dev.hearsay.gossipsub.PeerTopic;
 import dev.hearsay.gossipsub.Verdict;
+import dev.hearsay.seeds.OneSeed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +22,8 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Fails each call that returns a future, and compares the two answers of {@link HearsayFailure} with what follows. */
-class FailuresTest {
-    private final SimulatedPeers network = SimulatedPeers.withSeed(1);
+class FailuresTest implements OneSeed {
+    private final SimulatedPeers network = SimulatedPeers.withSeed(seed());
     private final Peer witness = network.peer().listen("/ip4/0.0.0.0/tcp/1").start();
     private final Multiaddr address = witness.addresses().get(0);
     private final Peer caller = network.peer().start();

@@ -3,6 +3,7 @@ package dev.hearsay.gossipsub.testing;
 import dev.hearsay.gossipsub.Peer;
 import dev.hearsay.gossipsub.Verdict;
 import dev.hearsay.gossipsub.testing.HonestNetwork.Member;
+import dev.hearsay.seeds.OneSeed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,14 +19,13 @@ import org.junit.jupiter.api.Test;
  * checkers of {@link HonestNetwork}. Each kind of event happens once; {@code -Dhearsay.hours=24} goes on for a day.
  */
 @Tag("slow")
-class HonestDayTest {
+class HonestDayTest implements OneSeed {
     private static final int PEERS = 40;
     private static final String LOBBY = "lobby";
     private static final List<String> TOPICS = List.of(LOBBY, "hash-a", "hash-b", "c", "d", "e", "f");
 
-    private final long seed = Long.getLong("hearsay.seed", 1);
-    private final Random random = new Random(seed);
-    private final HonestNetwork day = new HonestNetwork(seed);
+    private final Random random = new Random(seed());
+    private final HonestNetwork day = new HonestNetwork(seed());
     private Peer seedPeer = startSeed();
     private int started;
     private int rooms;
@@ -55,7 +55,7 @@ class HonestDayTest {
                 day.checkDelivered();
             }
         } while (day.network.now().toHours() < Integer.getInteger("hearsay.hours", 0));
-        System.out.println("seed " + seed + ": " + day.checked + " deliveries checked in " + day.network.now());
+        System.out.println("seed " + seed() + ": " + day.checked + " deliveries checked in " + day.network.now());
     }
 
     private Peer startSeed() {

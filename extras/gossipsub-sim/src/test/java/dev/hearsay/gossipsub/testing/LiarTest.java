@@ -11,17 +11,18 @@ import dev.hearsay.gossipsub.Peer;
 import dev.hearsay.gossipsub.PeerMessage;
 import dev.hearsay.gossipsub.PeerTopic;
 import dev.hearsay.gossipsub.Verdict;
+import dev.hearsay.seeds.OneSeed;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Each ready-made lie has its effect on a real peer. */
-class LiarTest {
+class LiarTest implements OneSeed {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final byte[] VALID = "valid".getBytes(UTF_8);
 
-    private final SimulatedPeers network = SimulatedPeers.withSeed(Long.getLong("hearsay.seed", 2));
+    private final SimulatedPeers network = SimulatedPeers.withSeed(seed());
     private final Peer victim = network.peer().listen("/ip4/0.0.0.0/tcp/4001").start();
 
     @Test

@@ -9,6 +9,7 @@ import dev.hearsay.gossipsub.MessageIds;
 import dev.hearsay.gossipsub.Peer;
 import dev.hearsay.gossipsub.PeerMessage;
 import dev.hearsay.gossipsub.PeerTopic;
+import dev.hearsay.seeds.OneSeed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,8 +17,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class VirtualPeerTest extends PeerSuite {
-    private final SimulatedPeers network = SimulatedPeers.withSeed(Long.getLong("hearsay.seed", 1));
+class VirtualPeerTest extends PeerSuite implements OneSeed {
+    private final SimulatedPeers network = SimulatedPeers.withSeed(seed());
 
     @Override
     Peer.Builder builder() {

@@ -7,13 +7,11 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.gossipsub.Explanation;
 import dev.hearsay.gossipsub.Explanation.Standing;
 import dev.hearsay.gossipsub.PeerId;
+import dev.hearsay.seeds.Seeded;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Inputs in any order, on several topics, with verdicts that come late or twice. */
 class RandomInputsTest {
@@ -50,14 +48,7 @@ class RandomInputsTest {
     private final Set<String> joined = new HashSet<>();
     private final List<String> answers = new ArrayList<>();
 
-    static LongStream seeds() {
-        Long only = Long.getLong("hearsay.seed");
-        int count = Math.max(5, Integer.getInteger("hearsay.seeds", 200) / 20);
-        return only == null ? LongStream.rangeClosed(1, count) : LongStream.of(only);
-    }
-
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
+    @Seeded(value = 5, full = 10)
     void theRouterStaysConsistentAndRepeatsItself(long seed) {
         assertEquals(play(seed), play(seed));
     }

@@ -8,6 +8,7 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.Versions;
+import dev.hearsay.seeds.Seeded;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -148,19 +149,17 @@ abstract class MemberTableContract {
         assertEquals(1, table.failed());
     }
 
-    @Test
-    void tenThousandRandomStepsAgreeWithAMap() {
-        for (int seed = 0; seed < 5; seed++) {
-            MemberTable table = create();
-            Map<String, Member> model = new HashMap<>();
-            Prng random = new Prng(seed);
-            // Few names and many: a table that grows, and one in which everything collides with what was removed.
-            int names = seed < 3 ? 40 : 1_000;
-            for (int step = 0; step < 10_000; step++) {
-                step(table, model, random, names);
-                if (names == 40 || step % 500 == 0) {
-                    assertAgrees(table, model, names, "seed " + seed + ", step " + step);
-                }
+    @Seeded(5)
+    void tenThousandRandomStepsAgreeWithAMap(long seed) {
+        MemberTable table = create();
+        Map<String, Member> model = new HashMap<>();
+        Prng random = new Prng(seed);
+        // Few names and many: a table that grows, and one in which everything collides with what was removed.
+        int names = seed % 5 < 3 ? 40 : 1_000;
+        for (int step = 0; step < 10_000; step++) {
+            step(table, model, random, names);
+            if (names == 40 || step % 500 == 0) {
+                assertAgrees(table, model, names, "step " + step);
             }
         }
     }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.merge.Merging.Outcome;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -30,14 +32,14 @@ class FloorTest {
         return Entry.of(ID, at(seconds), writer, 0, bytes("at " + seconds));
     }
 
-    @Test
-    void each_version_beats_its_predecessors_in_any_order_of_arrival() {
+    @Seeded(500)
+    void each_version_beats_its_predecessors_in_any_order_of_arrival(RandomSeeds seeds) {
         Entry next = written(40 - MONTH, 7).superseding(behind);
         Entry furtherBehind = written(50 - 2 * MONTH, 9).superseding(next);
         Entry deletion = Entry.tombstone(ID, at(60 - MONTH), 11).superseding(furtherBehind);
         Entry right = written(70, 13).superseding(deletion);
         List<Entry> history = List.of(first, stored, behind, next, furtherBehind, deletion, right);
-        for (int seed = 0; seed < 500; seed++) {
+        for (long seed : seeds) {
             List<Entry> arriving = new ArrayList<>(history);
             Collections.shuffle(arriving, new Random(seed));
             Replica replica = new Replica(99, 0);
@@ -46,7 +48,7 @@ class FloorTest {
                 replica.merge(version, LATER);
                 assertEquals(history.indexOf(version) > latest, version.supersedes(history.get(latest)));
                 latest = Math.max(latest, history.indexOf(version));
-                assertEquals(history.get(latest), replica.table.find(ID), "seed " + seed);
+                assertEquals(history.get(latest), replica.table.find(ID));
             }
         }
         assertEquals(Bytes.EMPTY, right.extra());

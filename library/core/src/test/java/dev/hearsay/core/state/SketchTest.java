@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Prng;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -97,19 +99,21 @@ class SketchTest {
         assertTrue(overhead <= mostOverhead, overhead + " cells for each");
     }
 
+    @Seeded(20)
     @ParameterizedTest
     @CsvSource({"200, 64, 2.0", "2000, 64, 2.0", "2000, 384, 1.7"})
-    void too_few_cells_tell_how_many_are_mostly_enough(int different, int cells, double mostOverhead) {
-        int tries = 20;
+    void too_few_cells_tell_how_many_are_mostly_enough(
+            int different, int cells, double mostOverhead, RandomSeeds seeds) {
+        int tries = seeds.size();
         int enough = 0;
         long all = 0;
-        for (int seed = 0; seed < tries; seed++) {
+        for (long seed : seeds) {
             Sets sets = new Sets(100, different, 4 * different, seed);
             int needed = (int) sets.left.needed(sets.right.cells(cells));
             enough += sets.read(needed) ? 1 : 0;
             all += needed;
         }
-        assertTrue(enough >= 16, enough + " of " + tries);
+        assertTrue(5 * enough >= 4 * tries, enough + " of " + tries);
         assertTrue(all <= mostOverhead * different * tries, all + " cells");
     }
 

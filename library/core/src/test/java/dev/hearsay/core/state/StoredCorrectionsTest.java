@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.merge.Merging.Outcome;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -29,8 +31,8 @@ class StoredCorrectionsTest {
     private final Entry correction = correction(KEY);
     private final Replica reader = new Replica(OTHER, 0);
 
-    @Test
-    void the_truly_latest_version_wins_in_any_order_of_arrival() {
+    @Seeded(200)
+    void the_truly_latest_version_wins_in_any_order_of_arrival(RandomSeeds seeds) {
         List<Entry> ascending = List.of(
                 Entry.of(ID, at(5), WRITER, 0, Bytes.EMPTY),
                 first,
@@ -42,8 +44,8 @@ class StoredCorrectionsTest {
                 next,
                 deletion(next),
                 stored(3615, "next", "1000000000000002", 0xA8B7F8C2422A5943L));
-        for (int seed = 0; seed < 200; seed++) {
-            int count = 1 + seed % ascending.size();
+        for (long seed : seeds) {
+            int count = 1 + (int) (seed % ascending.size());
             List<Entry> arriving = new ArrayList<>(ascending.subList(0, count));
             Collections.shuffle(arriving, new Random(seed));
             Replica replica = new Replica(OTHER, 0);
@@ -51,7 +53,7 @@ class StoredCorrectionsTest {
 
             arriving.forEach(version -> replica.merge(version, NOW));
 
-            assertEquals(ascending.get(count - 1), replica.table.find(ID), "seed " + seed);
+            assertEquals(ascending.get(count - 1), replica.table.find(ID));
         }
     }
 

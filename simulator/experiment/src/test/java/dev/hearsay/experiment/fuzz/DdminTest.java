@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Prng;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -16,9 +18,9 @@ class DdminTest {
         return IntStream.range(0, count).boxed().toList();
     }
 
-    @Test
-    void exactly_what_is_needed_is_left_wherever_it_stands() {
-        for (long seed = 0; seed < 200; seed++) {
+    @Seeded(200)
+    void exactly_what_is_needed_is_left_wherever_it_stands(RandomSeeds seeds) {
+        for (long seed : seeds) {
             Prng random = new Prng(seed);
             TreeSet<Integer> needed = new TreeSet<>();
             int size = 1 + random.below(20);
@@ -26,7 +28,7 @@ class DdminTest {
                 needed.add(random.below(size));
             }
             List<Integer> left = Ddmin.minimum(upTo(size), part -> part.containsAll(needed));
-            assertEquals(new ArrayList<>(needed), left, "seed " + seed);
+            assertEquals(new ArrayList<>(needed), left);
         }
     }
 

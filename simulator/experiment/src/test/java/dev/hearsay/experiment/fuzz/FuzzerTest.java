@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.experiment.fuzz.Fuzzer.Plan;
 import dev.hearsay.experiment.fuzz.Fuzzer.Result;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,16 +44,14 @@ class FuzzerTest {
         assertTrue(result.state().inputs() > 100_000, result.toString());
     }
 
-    @Test
-    void the_first_finding_is_the_same_with_any_number_of_threads() throws InterruptedException {
-        for (long seed = 0; seed < 20; seed++) {
-            List<Finding> one = run(BY_SIZE, plan(seed, 1_000, 1, false)).findings();
-            assertEquals(1, one.size());
-            for (int threads : List.of(1, 2, 7)) {
-                List<Finding> again =
-                        run(BY_SIZE, plan(seed, 1_000, threads, false)).findings();
-                assertEquals(one, again, "seed " + seed + ", " + threads + " threads");
-            }
+    @Seeded(20)
+    void the_first_finding_is_the_same_with_any_number_of_threads(long seed) throws InterruptedException {
+        List<Finding> one = run(BY_SIZE, plan(seed, 1_000, 1, false)).findings();
+        assertEquals(1, one.size());
+        for (int threads : List.of(1, 2, 7)) {
+            List<Finding> again =
+                    run(BY_SIZE, plan(seed, 1_000, threads, false)).findings();
+            assertEquals(one, again, threads + " threads");
         }
     }
 

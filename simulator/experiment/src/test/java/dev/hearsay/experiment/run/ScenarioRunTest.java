@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.experiment.scenario.ScenarioFile;
 import dev.hearsay.seeds.OtherJvm;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -193,8 +195,9 @@ class ScenarioRunTest {
     }
 
     /** It is never well, as the next pause begins before the last one is forgotten; yet all others give it up. */
-    @Test
-    void a_member_that_pauses_regularly_is_counted_when_it_is_given_up_and_the_run_says_why_that_is_excused() {
+    @Seeded(50)
+    void a_member_that_pauses_regularly_is_counted_when_it_is_given_up_and_the_run_says_why_that_is_excused(
+            RandomSeeds seeds) {
         Scenario pausing = scenario("""
                 name: pausing
                 duration: 2m
@@ -204,15 +207,14 @@ class ScenarioRunTest {
                 expect:
                   false-failures: 0
                 """);
-        IntStream.rangeClosed(1, 50).parallel().forEach(seed -> {
+        seeds.inParallel(seed -> {
             RunResult result = ScenarioRun.run(pausing, seed, Progress.SILENT);
             double live = metric(result, "live-failures");
-            assertTrue(live >= 7, () -> "seed " + seed + ": " + result.metrics());
-            assertEquals(0, metric(result, "false-failures"), () -> "seed " + seed);
+            assertTrue(live >= 7, () -> result.metrics().toString());
+            assertEquals(0, metric(result, "false-failures"));
             assertEquals(
                     "0, and " + (long) live + " excused: n7 (stood still)",
-                    result.verdicts().get(0).seen(),
-                    () -> "seed " + seed);
+                    result.verdicts().get(0).seen());
         });
     }
 }

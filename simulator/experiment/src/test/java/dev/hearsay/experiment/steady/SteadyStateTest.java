@@ -8,6 +8,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.Timeline;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -35,9 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("slow")
 @Timeout(value = 1, unit = TimeUnit.HOURS)
-class SteadyStateTest {
+class SteadyStateTest implements OneSeed {
     private static final boolean FULL = Boolean.getBoolean("hearsay.steady.full");
-    private static final long SEED = Long.getLong("hearsay.seed", 1);
     private static final int ROUNDS = FULL ? 1000 : 64;
     private static final Duration ROUND = Duration.ofSeconds(FULL ? 360 : 40);
 
@@ -121,7 +121,7 @@ class SteadyStateTest {
     @ValueSource(ints = {1, 3})
     void tokens_that_expire_are_never_refused_and_leave_the_heap(int members) {
         sim = SimulatedClusters.of(members)
-                .seed(SEED)
+                .seed(seed())
                 .state(StateConfig.DEFAULTS.with(state -> state.maxBytes = 300_000))
                 .together()
                 .start();
@@ -154,7 +154,7 @@ class SteadyStateTest {
                 halves.get(i / half).weigh(roots.get(), skipped);
             }
         }
-        halves.get(1).assertNoGrowthSince(halves.get(0), run + ", seed " + SEED, FULL);
+        halves.get(1).assertNoGrowthSince(halves.get(0), run, FULL);
     }
 
     private void start(Deployment deployment) {
@@ -181,7 +181,7 @@ class SteadyStateTest {
             state.skewNanos = ROUND.toNanos() / 6;
             state.leaseNanos = Math.min(state.leaseNanos, 2 * REAP_AFTER.toNanos());
         }));
-        sim = builder.seed(SEED)
+        sim = builder.seed(seed())
                 .config(Config.lan().toBuilder()
                         .reapFailedAfter(REAP_AFTER)
                         .reapLeftAfter(REAP_AFTER)

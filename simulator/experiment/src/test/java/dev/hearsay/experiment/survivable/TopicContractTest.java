@@ -11,6 +11,8 @@ import dev.hearsay.experiment.survivable.Script.Pace;
 import dev.hearsay.experiment.survivable.Script.Seeding;
 import dev.hearsay.experiment.survivable.Script.Step;
 import dev.hearsay.experiment.survivable.Script.Trait;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -26,27 +28,30 @@ class TopicContractTest {
     private final TopicLedger ledger = new TopicLedger((machine, what) -> failures.add(what));
     private final TopicLedger.Account subscriber = ledger.open(0, "n0");
 
-    @Test
-    void holdersStopAfterASubscribersConnectionsWereDropped() {
+    @Seeded(10)
+    void holdersStopAfterASubscribersConnectionsWereDropped(RandomSeeds seeds) {
         assertPasses(
+                seeds,
                 Fault.Kind.DROP_CONNECTIONS,
                 Seeding.ALL_REPLICAS,
                 List.of(0, 1, 2),
                 new Step(5_000, Action.STOP, List.of(1, 2)));
     }
 
+    @Seeded(10)
     @ParameterizedTest
     @EnumSource(names = {"PAUSE", "ISOLATE"})
-    void jobPublishesWhileTheOnlySubscriberIsAway(Fault.Kind kind) {
-        assertPasses(kind, Seeding.SEPARATE_MEMBER, List.of(1), new Step(9_000, Action.RUN_JOB, List.of(2)));
+    void jobPublishesWhileTheOnlySubscriberIsAway(Fault.Kind kind, RandomSeeds seeds) {
+        assertPasses(seeds, kind, Seeding.SEPARATE_MEMBER, List.of(1), new Step(9_000, Action.RUN_JOB, List.of(2)));
     }
 
     /** The first replica has the fault from the start of the step's pause. */
-    private static void assertPasses(Fault.Kind kind, Seeding seeding, List<Integer> replicas, Step step) {
+    private static void assertPasses(
+            RandomSeeds seeds, Fault.Kind kind, Seeding seeding, List<Integer> replicas, Step step) {
         List<Step> steps = List.of(new Step(0, Action.START, replicas), step);
         Fault fault = new Fault(kind, replicas.get(0), -1, 1, -step.pause(), Exclusion.OUTAGE);
         Set<Trait> traits = Set.of(Trait.TOPIC, Trait.JOBS_PUBLISH);
-        for (long seed = 0; seed < 10; seed++) {
+        for (long seed : seeds) {
             SurvivableRun.Result result = SurvivableRun.run(new Script(
                     seed, seeding, traits, 0, 1, 1, Pace.INSTANT, steps, fault, Setup.PLAIN, Mishaps.NONE, List.of()));
             result.violation().ifPresent(what -> fail(what + "\n" + result.history()));
