@@ -3,25 +3,20 @@ package dev.hearsay.node.lease;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.node.lease.LeaseWorld.Planted;
-import org.junit.jupiter.api.Test;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Leases under random faults. {@code -Dhearsay.seeds=10000} runs the full count, and {@code -Dhearsay.seed=17} one. */
+/** Leases under random faults. */
 class LeaseSeedsTest {
-    @Test
-    void noTwoMembersHoldALeaseTokensRiseAndAHolderReturns() {
-        long first = Long.getLong("hearsay.seed", 1);
-        long last = Long.getLong("hearsay.seed", Long.getLong("hearsay.seeds", 200));
+    @Seeded(value = 80, full = 200)
+    void noTwoMembersHoldALeaseTokensRiseAndAHolderReturns(RandomSeeds seeds) {
         long grants = 0;
         long slowest = 0;
-        for (long seed = first; seed <= last; seed++) {
+        for (long seed : seeds) {
             LeaseWorld world = new LeaseWorld(seed, Planted.NONE);
-            try {
-                slowest = Math.max(slowest, world.run());
-            } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("-Dhearsay.seed=" + seed + ": " + e.getMessage(), e);
-            }
+            slowest = Math.max(slowest, world.run());
             grants += world.grants;
         }
         System.out.println(grants + " grants; a holder at most " + slowest / Time.MILLISECOND + " ms after the faults");

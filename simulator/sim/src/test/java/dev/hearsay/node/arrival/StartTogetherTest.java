@@ -12,11 +12,10 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.internal.BootstrapWaits;
 import dev.hearsay.node.arrival.Deployment.Outcome;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Latency;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
-import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
-import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,9 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StartTogetherTest {
-    @SimulatedTest(nodes = 20, seeds = 20)
-    void membersThatJoinOneSeedAtOnceListEachOtherWithoutWaitingForGossip(SimulatedClustersBuilder builder) {
-        SimulatedClusters pool = builder.start();
+    @Seeded(20)
+    void membersThatJoinOneSeedAtOnceListEachOtherWithoutWaitingForGossip(long seed) {
+        SimulatedClusters pool = SimulatedClusters.of(20).seed(seed).start();
         for (int node = 1; node < pool.size(); node++) {
             var _ = pool.cluster(node).join("n0");
             pool.run(ofMillis(3));
@@ -38,9 +37,9 @@ class StartTogetherTest {
         pool.clusters().forEach(cluster -> assertEquals(20, cluster.members().size()));
     }
 
-    @SimulatedTest(nodes = 20, seeds = 1)
-    void founderComparesNoStateWithMembersThatHaveNone(SimulatedClustersBuilder builder) {
-        Deployment pool = new Deployment(builder, Bootstrap.AUTO);
+    @Seeded
+    void founderComparesNoStateWithMembersThatHaveNone(long seed) {
+        Deployment pool = new Deployment(SimulatedClusters.of(20).seed(seed), Bootstrap.AUTO);
         IntStream.range(0, 20).forEach(node -> pool.start(node, "n0,n1,n2"));
         pool.timeUntilReady();
         for (Cluster member : pool.clusters.clusters()) {
@@ -49,10 +48,10 @@ class StartTogetherTest {
         }
     }
 
-    @SimulatedTest(nodes = 64, seeds = 1)
-    void latecomersToASlowBootstrapOpenFewLinks(SimulatedClustersBuilder builder) {
+    @Seeded
+    void latecomersToASlowBootstrapOpenFewLinks(long seed) {
         Network slow = Network.lan().withLatency(Latency.uniform(ofMillis(25), ofMillis(100)));
-        Deployment pool = new Deployment(builder.network(slow), Bootstrap.AUTO);
+        Deployment pool = new Deployment(SimulatedClusters.of(64).seed(seed).network(slow), Bootstrap.AUTO);
         for (int node = 0; node < 64; node++) {
             pool.start(node, "n0,n1,n2").clusters.run(ofMillis(50));
         }
@@ -63,9 +62,9 @@ class StartTogetherTest {
         }
     }
 
-    @SimulatedTest(nodes = 48, seeds = 1)
-    void waitingMembersHoldTheirQuestionsAndLatecomersOnlyAtTwo(SimulatedClustersBuilder builder) {
-        Deployment pool = new Deployment(builder, Bootstrap.AUTO);
+    @Seeded
+    void waitingMembersHoldTheirQuestionsAndLatecomersOnlyAtTwo(long seed) {
+        Deployment pool = new Deployment(SimulatedClusters.of(48).seed(seed), Bootstrap.AUTO);
         for (int node = 0; node < 48; node++) {
             pool.start(node, "n0,n1,n2").clusters.run(ofMillis(node == 39 ? 1000 : 0));
             pool.clusters.cluster(node).lifecycle().hold();
@@ -82,9 +81,9 @@ class StartTogetherTest {
         assertEquals(before + 2, questions(latecomer));
     }
 
-    @SimulatedTest(nodes = 48, seeds = 1)
-    void latecomerAsksAnotherElderWhenItsOwnFails(SimulatedClustersBuilder builder) {
-        Deployment pool = new Deployment(builder, Bootstrap.NEVER);
+    @Seeded
+    void latecomerAsksAnotherElderWhenItsOwnFails(long seed) {
+        Deployment pool = new Deployment(SimulatedClusters.of(48).seed(seed), Bootstrap.NEVER);
         IntStream.range(0, 48).forEach(node -> pool.start(node, "n0").clusters.run(ofMillis(node == 39 ? 1000 : 0)));
         pool.after(5);
         IntStream.range(1, 40).forEach(node -> {
@@ -98,17 +97,17 @@ class StartTogetherTest {
         assertEquals(Outcome.READY, pool.outcome());
     }
 
-    @SimulatedTest(nodes = 40, seeds = 1)
-    void latecomerBootstrapsIfTheEldersNeverWill(SimulatedClustersBuilder builder) {
-        Deployment pool = new Deployment(builder, Bootstrap.NEVER);
+    @Seeded
+    void latecomerBootstrapsIfTheEldersNeverWill(long seed) {
+        Deployment pool = new Deployment(SimulatedClusters.of(40).seed(seed), Bootstrap.NEVER);
         IntStream.range(0, 39).forEach(node -> pool.start(node, "n0"));
         pool.after(2).start(39, "n0").clusters.cluster(39).lifecycle().bootstrap(Bootstrap.AUTO);
         assertEquals(Outcome.READY, pool.outcome());
     }
 
-    @SimulatedTest(nodes = 40, seeds = 1)
-    void latecomerLeavesTheBootstrapToEldersThatOnlyNeedTime(SimulatedClustersBuilder builder) {
-        Deployment pool = new Deployment(builder, Bootstrap.AUTO);
+    @Seeded
+    void latecomerLeavesTheBootstrapToEldersThatOnlyNeedTime(long seed) {
+        Deployment pool = new Deployment(SimulatedClusters.of(40).seed(seed), Bootstrap.AUTO);
         BootstrapWaits patient = new BootstrapWaits(ofSeconds(40), Duration.ZERO, "", false);
         IntStream.range(0, 39)
                 .forEach(node -> patient.applyTo(pool.start(node, "n0").clusters.cluster(node)));
@@ -118,15 +117,16 @@ class StartTogetherTest {
         assertTrue(questions(latecomer) < Sample.MAX_MEMBERS, "the latecomer has asked " + questions(latecomer));
     }
 
-    @SimulatedTest(nodes = 2, seeds = 3)
-    void mergeEndsAlthoughEachAnswerTakesSeconds(SimulatedClustersBuilder builder) {
-        Deployment pool = new Deployment(builder.network(Network.fixed(ofMillis(1200))), Bootstrap.AUTO);
+    @Seeded(3)
+    void mergeEndsAlthoughEachAnswerTakesSeconds(long seed) {
+        Deployment pool = new Deployment(
+                SimulatedClusters.of(2).seed(seed).network(Network.fixed(ofMillis(1200))), Bootstrap.AUTO);
         assertEquals(Outcome.READY, pool.start(0, "n0,n1").start(1, "n0,n1").outcome());
     }
 
-    @SimulatedTest(nodes = 41, seeds = 1)
-    void overloadedLatecomerKeepsWaitingForFewMembers(SimulatedClustersBuilder builder) {
-        Deployment pool = new Deployment(builder, Bootstrap.NEVER);
+    @Seeded
+    void overloadedLatecomerKeepsWaitingForFewMembers(long seed) {
+        Deployment pool = new Deployment(SimulatedClusters.of(41).seed(seed), Bootstrap.NEVER);
         IntStream.range(0, 40).forEach(node -> pool.start(node, "n0,n1,n2"));
         SimulatedClusters clusters = pool.after(2).start(40, "n0,n1,n2").clusters;
         for (int second = 0; second < 20; second++) {
@@ -140,9 +140,9 @@ class StartTogetherTest {
         return Integer.parseInt(member.stats().get("hearsay.requests_out"));
     }
 
-    @SimulatedTest(nodes = 48, seeds = 1)
-    void readyMemberThatCallsLateIsFoundAmongMoreNewcomersThanTheSampleHolds(SimulatedClustersBuilder builder) {
-        Deployment pool = new Deployment(builder, Bootstrap.AUTO).form(2, "n0");
+    @Seeded
+    void readyMemberThatCallsLateIsFoundAmongMoreNewcomersThanTheSampleHolds(long seed) {
+        Deployment pool = new Deployment(SimulatedClusters.of(48).seed(seed), Bootstrap.AUTO).form(2, "n0");
         pool.stop(0).clusters.pause(1);
         pool.start(0, "n0");
         IntStream.range(2, 48).forEach(node -> pool.start(node, "n0"));

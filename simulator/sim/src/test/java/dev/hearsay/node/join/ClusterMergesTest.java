@@ -16,6 +16,8 @@ import dev.hearsay.core.Config;
 import dev.hearsay.node.ClusterFacade;
 import dev.hearsay.node.NodeCluster;
 import dev.hearsay.node.state.NodeSharedState;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.StoreCopy;
 import java.time.Duration;
@@ -32,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which groups of members merge. All have state files, and forget a failed member after five minutes. */
 @Tag("slow")
-class ClusterMergesTest {
+class ClusterMergesTest implements OneSeed {
     private static final String ALL = "n0 n1 n2 n3: a b";
     private static final String PRODUCTION = "n0 n1: a";
     private static final String STAGING = "n2 n3: b";
@@ -312,14 +314,12 @@ class ClusterMergesTest {
                                 .join(4, "n2")));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @Seeded(2)
     void groupsOfOneClusterMerge(long seed) {
         mustMerge().forEach(row -> check(row, seed));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @Seeded(2)
     void clustersWhoseSeedsLeadElsewhereStayApart(long seed) {
         mustNotMerge().forEach(row -> check(row, seed));
     }
@@ -336,7 +336,7 @@ class ClusterMergesTest {
 
     @Test
     void aMovedHostIsNotReadyAndSaysWhatEndsThat() {
-        try (SimulatedClusters pool = pool(1)) {
+        try (SimulatedClusters pool = pool(seed())) {
             new Hosts(pool).two("n0", "n2").leaveProduction().start("n2", 4).run(ofMinutes(1));
 
             String reason = pool.cluster(4).lifecycle().reason();
@@ -348,7 +348,7 @@ class ClusterMergesTest {
     @ParameterizedTest
     @CsvSource({"n1, false", "n1, true", "n1 n4 n5, false", "n1 n4 n5, true"})
     void memberWhoseNewSeedsMissItsRunningClusterWaitsForTheOperator(String seeds, boolean joins) {
-        try (SimulatedClusters pool = pool(1)) {
+        try (SimulatedClusters pool = pool(seed())) {
             Hosts hosts = new Hosts(pool).start("n0", 0, 1, 2).put(0, "a").stop(1);
             Cluster changed = pool.restart(1);
             BootstrapWaits.DEFAULT.applyTo(changed);
@@ -373,7 +373,7 @@ class ClusterMergesTest {
     @ParameterizedTest
     @CsvSource({"n0 n1 n4, 2, true", "n0 n1 n4, 2, false", "n0 n4, 1, true"})
     void seedOfAnotherClusterCountsAsAbsent(String seeds, int returning, boolean keepsRunning) {
-        try (SimulatedClusters pool = pool(1)) {
+        try (SimulatedClusters pool = pool(seed())) {
             Hosts hosts = new Hosts(pool).two(seeds, "n2").stop(0, 1);
             hosts.start("n2", 4).start(seeds, IntStream.range(0, returning).toArray());
             if (!keepsRunning) {
@@ -387,7 +387,7 @@ class ClusterMergesTest {
 
     @Test
     void seedOfAnotherClusterDoesNotCompleteAMajority() {
-        try (SimulatedClusters pool = pool(1)) {
+        try (SimulatedClusters pool = pool(seed())) {
             Hosts hosts = new Hosts(pool).two("n0 n1 n4", "n2").stop(0, 1).start("n2", 4);
             Cluster first = pool.restart(0);
             BootstrapWaits.DEFAULT.applyTo(first);
@@ -403,7 +403,7 @@ class ClusterMergesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aRestartWithNewSeedsOfTheSameClusterRaisesNoAlarm(boolean wiped) {
-        try (SimulatedClusters pool = pool(1)) {
+        try (SimulatedClusters pool = pool(seed())) {
             Hosts hosts = new Hosts(pool).startAll("", "n0", "n0", "n0").put(0, "a");
             pool.partition(List.of(3), List.of(1));
             Cluster restarted = (wiped ? hosts.stop(3).wipe(3) : hosts.stop(3)).pool.restart(3);

@@ -15,6 +15,7 @@ import dev.hearsay.api.Seeds;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What n0 finds when it loses the members with the highest numbers. Each of those has a service of its own, named like
  * the member. They all share "web", and they share "mixed" with the last member that stays.
  */
-class LostMembersTest {
+class LostMembersTest implements OneSeed {
     enum Loss {
         /** A firewall drops the packets. */
         DROPPED,
@@ -200,6 +201,8 @@ class LostMembersTest {
         for (int node : near) {
             pool.await(pool.terminate(node), ofMinutes(1));
             restartBeside(node, 1 - node);
+            // A newcomer is ready before an older member has told it the instances.
+            pool.run(ofSeconds(1));
             assertEquals(before, caller.services().instances("web"));
             assertEquals(names(far), atAgent("web", any -> true));
             assertEquals(List.of(), inJava("nothing"));
@@ -278,7 +281,7 @@ class LostMembersTest {
     }
 
     private void growAfterALoss(int seconds) {
-        pool = SimulatedClusters.of(5).seed(1).start();
+        pool = SimulatedClusters.of(5).seed(seed()).start();
         join(1);
         offer(0, "n0");
         pool.run(ofSeconds(5)).powerOff(1).run(ofSeconds(seconds));
@@ -338,7 +341,7 @@ class LostMembersTest {
 
     @Test
     void aRolloutThatKillsEachMemberIsNoSplit() {
-        pool = SimulatedClusters.of(8).seed(1).start();
+        pool = SimulatedClusters.of(8).seed(seed()).start();
         caller = pool.cluster(0);
         IntStream.range(1, 4).forEach(this::join);
         for (int old = 1; old < 5; old++) {
@@ -355,7 +358,7 @@ class LostMembersTest {
     }
 
     private void start(int staying, int lost) {
-        pool = SimulatedClusters.of(staying + lost).seed(1).together().start();
+        pool = SimulatedClusters.of(staying + lost).seed(seed()).together().start();
         caller = pool.cluster(0);
         near = IntStream.range(0, staying).boxed().toList();
         far = IntStream.range(staying, staying + lost).boxed().toList();

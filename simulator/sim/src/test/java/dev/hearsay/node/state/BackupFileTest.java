@@ -13,6 +13,7 @@ import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.node.state.backup.BackupReader;
 import dev.hearsay.node.state.backup.BackupWriter;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import java.io.ByteArrayInputStream;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which exports replace an earlier backup. A backup of "0.9.0" is one without a history, from a cluster that has none. */
-class BackupFileTest {
+class BackupFileTest implements OneSeed {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     @TempDir
@@ -41,7 +42,7 @@ class BackupFileTest {
     private SimulatedClusters clusters;
 
     private void start(SimulatedClustersBuilder builder) {
-        clusters = builder.seed(1).start().joinAll(MINUTE);
+        clusters = builder.seed(seed()).start().joinAll(MINUTE);
         put("a", "b");
     }
 
