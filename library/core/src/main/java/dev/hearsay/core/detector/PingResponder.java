@@ -89,16 +89,20 @@ public final class PingResponder {
         }
         int bytes = gossip.bytes(ack);
         if (bytes <= answers.left()) {
-            answer(
-                    pinger,
-                    ack,
-                    gossip.hasNews() && membership.strangers().isStranger(from, ping) ? bytes : answers.left(),
-                    out);
+            answer(pinger, ack, roomFor(ack, from, ping.source()), out);
         } else if (answers.whole() && (ack.compact() || isMember(ping.source(), pinger))) {
             answer(pinger, ack, bytes, out);
         } else {
-            answer(pinger, new Message.Ack(ping.sequence(), null), answers.left(), out);
+            Message bare = new Message.Ack(ping.sequence(), null);
+            answer(pinger, bare, roomFor(bare, from, ping.source()), out);
         }
+    }
+
+    /** Leaves no room for news in the answer to a stranger, which may belong to another cluster and would merge with this one. */
+    private int roomFor(Message answer, Address from, String source) {
+        return gossip.hasNews() && membership.strangers().isStranger(from, source)
+                ? Math.min(gossip.bytes(answer), answers.left())
+                : answers.left();
     }
 
     private boolean answerWithVerdict(Address pinger, Message.Ack ack, Message.Suspect verdict, Outbox out) {
@@ -138,7 +142,8 @@ public final class PingResponder {
             // node is alive.
             counters.count(Counter.RELAYS_REFUSED);
             if (request.nack()) {
-                answer(requester, new Message.Nack(request.sequence()), answers.left(), out);
+                Message nack = new Message.Nack(request.sequence());
+                answer(requester, nack, roomFor(nack, from, request.source()), out);
             }
             return;
         }

@@ -1,7 +1,6 @@
 package dev.hearsay.core.membership;
 
 import dev.hearsay.core.Address;
-import dev.hearsay.core.Message;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -51,9 +50,8 @@ public final class Strangers {
         return member != null && member.claimed().live();
     }
 
-    /** Returns whether an unlisted member has sent the ping. A node without seeds takes any cluster that finds it. */
-    public boolean isStranger(Address from, Message.Ping ping) {
-        return membership.mergeRule().hasSeeds()
-                && (ping.source().isEmpty() ? table.find(from) : table.find(ping.source())) == null;
+    /** Returns whether an unlisted member has sent a packet that names this source, or none. A node without seeds takes any cluster that finds it. */
+    public boolean isStranger(Address from, String source) {
+        return membership.mergeRule().hasSeeds() && (source.isEmpty() ? table.find(from) : table.find(source)) == null;
     }
 }

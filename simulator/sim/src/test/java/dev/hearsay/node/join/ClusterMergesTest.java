@@ -12,15 +12,20 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.internal.BootstrapWaits;
+import dev.hearsay.core.Address;
 import dev.hearsay.core.Config;
+import dev.hearsay.core.Message;
 import dev.hearsay.node.ClusterFacade;
 import dev.hearsay.node.NodeCluster;
 import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.seeds.Seeded;
+import dev.hearsay.sim.SimNode;
+import dev.hearsay.sim.Simulation;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.StoreCopy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -319,9 +324,45 @@ class ClusterMergesTest implements OneSeed {
         mustMerge().forEach(row -> check(row, seed));
     }
 
-    @Seeded(2)
+    @Seeded(value = 2, always = 700001)
     void clustersWhoseSeedsLeadElsewhereStayApart(long seed) {
         mustNotMerge().forEach(row -> check(row, seed));
+    }
+
+    /** An answer is at most as long as its question, so the names decide whether a full ack, a bare one, or news would fit. */
+    @Test
+    void noAnswerToAStrangerCarriesNews() {
+        try (SimulatedClusters pool = SimulatedClusters.of(3).start()) {
+            pool.clusters().subList(0, 2).forEach(member -> member.seeds(Seeds.of("n0", "n1")));
+            pool.run(ofSeconds(10));
+            SimNode stranger = pool.simulation().node(2);
+            List<Message> answers = new ArrayList<>();
+            pool.simulation().listen(new Simulation.Listener() {
+                @Override
+                public void onSent(SimNode from, Address to, Message message) {
+                    if (to.equals(stranger.address())) {
+                        answers.add(message);
+                    }
+                }
+            });
+            Address member = pool.simulation().node(0).address();
+            for (int length = 1; length <= 120; length++) {
+                String name = "x".repeat(length);
+                pool.cluster(0).event("e", new byte[0]);
+                pool.simulation().command(2, "asks", (_, _, out) -> {
+                    out.send(member, new Message.Ping(1, "n0", name, stranger.address()));
+                    out.send(
+                            member,
+                            new Message.IndirectPing(2, name, stranger.address(), true, name, stranger.address()));
+                });
+                pool.run(Duration.ofMillis(20));
+            }
+
+            assertEquals(240, answers.size());
+            assertEquals(
+                    List.of(),
+                    answers.stream().filter(Message.Compound.class::isInstance).toList());
+        }
     }
 
     private static void check(Row row, long seed) {
