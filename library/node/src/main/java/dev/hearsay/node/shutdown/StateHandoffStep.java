@@ -157,11 +157,14 @@ final class StateHandoffStep {
                 .isPresent();
     }
 
-    /** A member that is stopping keeps nothing, and one that restarts may come back empty. */
+    /** A member that is stopping keeps nothing, and one that restarts may come back empty. So another one has to remain. */
     private boolean othersHaveEverything() {
+        List<ClusterMember> staying = context.members().all().stream()
+                .filter(member -> mayStay(member) && Presence.of(member) != Presence.STOPPING)
+                .toList();
         return presence.unlistedAbsentees().isEmpty()
-                && context.members().all().stream()
-                        .filter(member -> mayStay(member) && Presence.of(member) != Presence.STOPPING)
+                && !staying.isEmpty()
+                && staying.stream()
                         .allMatch(member -> !member.restarting() && core.wasEqualTo(member.name(), member.processId()));
     }
 

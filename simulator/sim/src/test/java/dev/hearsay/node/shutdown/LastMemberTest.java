@@ -229,14 +229,24 @@ class LastMemberTest implements OneSeed {
         }
     }
 
-    @Test
-    void drainingMemberDoesNotExcuseAFailedHandoff() {
-        pool = SimulatedClusters.of(2).seed(seed()).seeds(0).start().run(ofSeconds(5));
-        pool.cluster(0).gracefulLeave().drainPeriod(MINUTE);
-        var _ = pool.cluster(0).shutdown();
-        pool.run(ofSeconds(1)).isolate(1).cluster(1).gracefulLeave().timeout(ofSeconds(2));
+    /** Within the longer timeout, the other member misses pings. */
+    @Seeded(value = 3, always = 700001)
+    @ParameterizedTest
+    @CsvSource({"stops, 2", "stops, 20", "drains, 20", "restarts, 2", "restarts, 20"})
+    void memberOnItsWayOutDoesNotExcuseAFailedHandoff(String other, int timeout, RandomSeeds seeds) {
+        for (long seed : seeds) {
+            pool = SimulatedClusters.of(2).seed(seed).seeds(0).start().run(ofSeconds(5));
+            if (other.equals("drains")) {
+                var _ = pool.cluster(0).onRequest("echo", request -> request.payload());
+            }
+            pool.cluster(0).gracefulLeave().drainPeriod(other.equals("restarts") ? Duration.ZERO : MINUTE);
+            var _ = other.equals("restarts")
+                    ? pool.cluster(0).announceRestart(MINUTE)
+                    : pool.cluster(0).shutdown();
+            pool.run(ofSeconds(1)).isolate(1).cluster(1).gracefulLeave().timeout(ofSeconds(timeout));
 
-        assertTrue(reportsLoss(0, 1));
+            assertTrue(reportsLoss(0, 1));
+        }
     }
 
     @Test
