@@ -121,8 +121,12 @@
               <!-- A cluster has other versions of these, and puts its own first. -->
               <relocations>
                 <relocation>
-                  <pattern>com.fasterxml.jackson</pattern>
+                  <pattern>tools.jackson</pattern>
                   <shadedPattern>dev.hearsay.spark.shaded.jackson</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.fasterxml.jackson.annotation</pattern>
+                  <shadedPattern>dev.hearsay.spark.shaded.jackson.annotation</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>org.yaml.snakeyaml</pattern>

@@ -17,8 +17,6 @@
     <!-- There is no jar to install. -->
     <maven.install.skip>true</maven.install.skip>
     <mcp-sdk.version>2.2.1</mcp-sdk.version>
-    <!-- The SDK needs the second major version. -->
-    <json-schema-validator.version>2.0.8</json-schema-validator.version>
   </properties>
 
   <dependencies>
@@ -46,13 +44,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.modelcontextprotocol.sdk</groupId>
-      <artifactId>mcp-json-jackson2</artifactId>
+      <artifactId>mcp-json-jackson3</artifactId>
       <version>${mcp-sdk.version}</version>
       <scope>test</scope>
     </dependency>

@@ -3,7 +3,6 @@ package dev.hearsay.agent;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
@@ -43,6 +42,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Produces the fault of every alert in running nodes, and has Prometheus evaluate the rule on what they export. Faults

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.net.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Real agents whose files are edited, whose programs are missing, and whose neighbors die. */
 @Tag("slow")
@@ -57,8 +57,8 @@ class HostFaultsTest {
     private static List<String> health(AgentProcess agent, String service) throws IOException {
         List<String> found = new ArrayList<>();
         for (JsonNode entry : new ObjectMapper().readTree(agent.get(8500, "/v1/health/service/" + service))) {
-            found.add(entry.at("/Node/Node").asText() + " "
-                    + entry.at("/Checks/0/Status").asText());
+            found.add(entry.at("/Node/Node").asString() + " "
+                    + entry.at("/Checks/0/Status").asString());
         }
         return found;
     }

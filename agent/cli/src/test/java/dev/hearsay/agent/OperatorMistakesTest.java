@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.Hearsay;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.api.Cluster;
@@ -33,6 +31,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** After an ordinary mistake, a real agent says what is wrong and harms nothing. */
 @Timeout(180)
@@ -145,9 +145,10 @@ class OperatorMistakesTest {
                 Version.text() + ": a, b",
                 "[exit 1]");
         b.kill();
-        JsonNode report = new ObjectMapper().readTree(a.type("doctor", "-format=json"));
-        assertEquals("b", report.at("/unanswered/0/member").asText());
-        assertEquals("false", report.path("healthy").asText());
+        JsonNode report =
+                new ObjectMapper().readTree(a.type("doctor", "-format=json").replace("[exit 1]", ""));
+        assertEquals("b", report.at("/unanswered/0/member").asString());
+        assertEquals("false", report.path("healthy").asString());
     }
 
     @Test

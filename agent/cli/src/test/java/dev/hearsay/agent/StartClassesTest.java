@@ -28,12 +28,18 @@ class StartClassesTest {
     private static List<String> archived;
     private static List<String> probed;
     private static List<String> members;
+    private static List<String> membersAsJson;
 
     @BeforeAll
     static void runAll() throws Exception {
         archived = run("warm-up");
         List<String> logging = List.of("env", "JDK_JAVA_OPTIONS='" + logOption("agent") + "'");
-        try (AgentProcess agent = AgentProcess.startHearsayUnder(logging, "a", HOST, "-http-addr=" + HOST + ":7474");
+        Path services = Files.writeString(folder.resolve("services"), """
+                {"format":"hearsay-services","version":1}
+                {"key":"service/web","value":{"service":{"id":"web","name":"web","port":80},"checks":[]}}
+                """);
+        try (AgentProcess agent = AgentProcess.startHearsayUnder(
+                        logging, "a", HOST, "-http-addr=" + HOST + ":7474", "-services-file=" + services);
                 Socket socket = new Socket(HOST, 7474)) {
             socket.setSoTimeout(SECONDS * 1000);
             String request = "GET /readyz HTTP/1.1\r\nHost: " + HOST + "\r\nConnection: close\r\n\r\n";
@@ -41,6 +47,7 @@ class StartClassesTest {
             socket.getInputStream().readAllBytes();
             probed = loaded("agent");
             members = run("members", "-rpc-addr=" + agent.rpc());
+            membersAsJson = run("members", "-format=json", "-rpc-addr=" + agent.rpc());
         }
     }
 
@@ -52,13 +59,19 @@ class StartClassesTest {
     }
 
     @Test
+    void anAgentWithSavedServicesStartsWithoutAMapper() {
+        assertTrue(probed.contains("dev.hearsay.agent.service.ServiceDefinitions"));
+        assertEquals(List.of(), matching(probed, ".*\\.ObjectMapper$"));
+    }
+
+    @Test
     void theArchiveSparesAnAgentsMemoryTheLargeLibraries() {
         assertEquals(List.of(), matching(archived, ".*\\.ObjectMapper$|io.prometheus.metrics.core"));
     }
 
     @Test
     void membersLoadsFewClassesOfTheJarAndAllFromTheArchive() {
-        List<String> ofJar = matching(members, "dev|org|io|ch|com.fasterxml|picocli");
+        List<String> ofJar = matching(members, "dev|org|io|ch|com.fasterxml|tools|picocli");
         assertTrue(ofJar.size() <= 65, ofJar.size() + ": " + ofJar);
         assertEquals(List.of(), notArchived(ofJar));
     }
@@ -67,6 +80,15 @@ class StartClassesTest {
     void membersNeedsNoLoggerToExitAndNoGeneratedCodeForItsFlags() {
         assertFalse(members.contains("java.lang.System$LoggerFinder"));
         assertFalse(members.contains("jdk.internal.reflect.MethodHandleObjectFieldAccessorImpl"));
+    }
+
+    /** A pattern switch generates code when it first runs, and so does Jackson where it joins strings. */
+    @Test
+    void printingJsonGeneratesNoCodeForSwitchesOrStrings() {
+        List<String> more =
+                membersAsJson.stream().filter(name -> !members.contains(name)).toList();
+        assertEquals(
+                List.of(), matching(more, "java.lang.runtime.SwitchBootstraps|java.lang.invoke.StringConcatFactory"));
     }
 
     private static List<String> run(String... arguments) throws Exception {

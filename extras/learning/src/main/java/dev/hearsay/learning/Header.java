@@ -2,14 +2,7 @@ package dev.hearsay.learning;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.CharacterCodingException;
@@ -19,6 +12,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * The header of a safetensors file: its length in 8 bytes, and then a JSON object with each tensor's {@code dtype}, {@code shape} and
@@ -44,8 +44,8 @@ record Header(SortedMap<String, Tensor> tensors, int dataStart, long fileBytes) 
 
     private static final Comparator<Tensor> BY_OFFSET =
             Comparator.comparingLong(Tensor::begin).thenComparingLong(Tensor::end);
-    private static final JsonFactory JSON = JsonFactory.builder()
-            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+    private static final JsonFactory JSON = JsonFactory.builderWithJackson2Defaults()
+            .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
             .build();
 
     /** Returns where the data starts, given at least the first 8 bytes of a file. */
@@ -72,16 +72,14 @@ record Header(SortedMap<String, Tensor> tensors, int dataStart, long fileBytes) 
                     "the file is cut in its header, after " + file.length + " of " + dataStart + " bytes");
         }
         ByteBuffer json = ByteBuffer.wrap(file, PREFIX_BYTES, dataStart - PREFIX_BYTES);
-        try (JsonParser parser =
-                JSON.createParser(UTF_8.newDecoder().decode(json).toString())) {
+        try (JsonParser parser = JSON.createParser(
+                ObjectReadContext.empty(), UTF_8.newDecoder().decode(json).toString())) {
             SortedMap<String, Tensor> tensors = tensors(parser);
             return new Header(tensors, dataStart, dataStart + dataBytes(tensors.values()));
         } catch (CharacterCodingException e) {
             throw notSafetensors("its header is not UTF-8");
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw notSafetensors("its header is not JSON: " + Tensor.printable(e.getOriginalMessage()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 
@@ -116,23 +114,21 @@ record Header(SortedMap<String, Tensor> tensors, int dataStart, long fileBytes) 
     static byte[] write(List<Tensor> tensors) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.writeBytes(new byte[PREFIX_BYTES]);
-        try (JsonGenerator json = JSON.createGenerator(out)) {
+        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), out)) {
             json.writeStartObject();
             for (Tensor tensor : tensors) {
-                json.writeObjectFieldStart(tensor.name());
-                json.writeStringField("dtype", tensor.type().name());
-                json.writeArrayFieldStart("shape");
+                json.writeObjectPropertyStart(tensor.name());
+                json.writeStringProperty("dtype", tensor.type().name());
+                json.writeArrayPropertyStart("shape");
                 for (long size : tensor.shape()) {
                     json.writeNumber(size);
                 }
                 json.writeEndArray();
-                json.writeFieldName("data_offsets");
+                json.writeName("data_offsets");
                 json.writeArray(new long[] {tensor.begin(), tensor.end()}, 0, 2);
                 json.writeEndObject();
             }
             json.writeEndObject();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         while (out.size() % Long.BYTES != 0) {
             out.write(' ');
@@ -142,12 +138,12 @@ record Header(SortedMap<String, Tensor> tensors, int dataStart, long fileBytes) 
         return header;
     }
 
-    private static SortedMap<String, Tensor> tensors(JsonParser json) throws IOException {
+    private static SortedMap<String, Tensor> tensors(JsonParser json) {
         if (json.nextToken() != JsonToken.START_OBJECT) {
             throw notSafetensors("its header is not a JSON object");
         }
         SortedMap<String, Tensor> tensors = new TreeMap<>();
-        for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+        for (String name = json.nextName(); name != null; name = json.nextName()) {
             json.nextToken();
             if (name.equals(METADATA)) {
                 json.skipChildren();
@@ -161,15 +157,15 @@ record Header(SortedMap<String, Tensor> tensors, int dataStart, long fileBytes) 
         return tensors;
     }
 
-    private static Tensor tensor(String name, JsonParser json) throws IOException {
+    private static Tensor tensor(String name, JsonParser json) {
         DType type = null;
         List<Long> shape = null;
         List<Long> offsets = null;
         boolean isObject = json.currentToken() == JsonToken.START_OBJECT;
-        for (String field = isObject ? json.nextFieldName() : null; field != null; field = json.nextFieldName()) {
+        for (String field = isObject ? json.nextName() : null; field != null; field = json.nextName()) {
             json.nextToken();
             switch (field) {
-                case "dtype" -> type = type(name, json.getText());
+                case "dtype" -> type = type(name, json.getString());
                 case "shape" -> shape = numbers(name, field, json);
                 case "data_offsets" -> offsets = numbers(name, field, json);
                 default -> json.skipChildren();
@@ -206,14 +202,14 @@ record Header(SortedMap<String, Tensor> tensors, int dataStart, long fileBytes) 
         throw Tensor.invalid(name, "has the unknown dtype '" + Tensor.printable(text) + "'");
     }
 
-    private static List<Long> numbers(String name, String field, JsonParser json) throws IOException {
+    private static List<Long> numbers(String name, String field, JsonParser json) {
         List<Long> numbers = new ArrayList<>();
         boolean isArray = json.currentToken() == JsonToken.START_ARRAY;
         while (isArray && json.nextToken() == JsonToken.VALUE_NUMBER_INT && numbers.size() < MAX_DIMENSIONS) {
             if (json.getNumberType() == JsonParser.NumberType.BIG_INTEGER
                     || json.getLongValue() < 0
                     || json.getLongValue() > MAX_NUMBER) {
-                throw Tensor.invalid(name, "has the impossible number " + json.getText() + " in its " + field);
+                throw Tensor.invalid(name, "has the impossible number " + json.getString() + " in its " + field);
             }
             numbers.add(json.getLongValue());
         }

@@ -3,13 +3,12 @@ package dev.hearsay.assistants;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.agent.AgentProcess;
 import io.modelcontextprotocol.client.McpClient;
 import io.modelcontextprotocol.client.McpSyncClient;
 import io.modelcontextprotocol.client.transport.ServerParameters;
 import io.modelcontextprotocol.client.transport.StdioClientTransport;
-import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
+import io.modelcontextprotocol.json.jackson3.JacksonMcpJsonMapper;
 import io.modelcontextprotocol.spec.McpSchema;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The Java SDK starts {@code hearsay mcp} and does a task. */
 class JavaSdkTest {
@@ -36,7 +36,7 @@ class JavaSdkTest {
         private Client() {}
 
         public static void main(String[] args) throws Exception {
-            ObjectMapper json = new ObjectMapper();
+            JsonMapper json = JsonMapper.shared();
             ServerParameters server = ServerParameters.builder(args[0])
                     .args(List.of(args).subList(1, args.length))
                     .build();
@@ -48,7 +48,7 @@ class JavaSdkTest {
                 assertEquals(8, client.listTools().tools().size());
                 String id = json.readTree(call(client, "task_add", Map.of("title", "Use the SDK")))
                         .get("task")
-                        .asText();
+                        .asString();
                 assertTrue(call(client, "claim", Map.of()).contains(id));
                 assertTrue(call(client, "release", Map.of("task", id, "result", "used"))
                         .contains("\"done\""));

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.agent.AgentProcess;
 import java.io.IOException;
 import java.util.Map;
@@ -17,6 +15,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The dashboard changes only what its user has changed. */
 @EnabledOnOs(OS.LINUX)
@@ -92,7 +92,7 @@ class DashboardEditsTest extends DashboardFixture {
         browser.click("#entries [data-action=edit]").type("#write-ttl", "1h").click("#write-submit");
         browser.says("#write-result", "Written");
         assertTrue(read(path).has("ttl_seconds"));
-        assertEquals(base64, read(path).findValue("value_base64").asText());
+        assertEquals(base64, read(path).findValue("value_base64").asString());
         assertEquals(1, browser.all("#entries tr").size());
     }
 
@@ -104,7 +104,7 @@ class DashboardEditsTest extends DashboardFixture {
         browser.click("#write-submit").says("#write-result", "Written");
         assertEquals(
                 "a\r\nb\nc\r\n",
-                read("facts/editor?prefix=motd").findValue("value").asText());
+                read("facts/editor?prefix=motd").findValue("value").asString());
     }
 
     @Test
@@ -141,7 +141,7 @@ class DashboardEditsTest extends DashboardFixture {
         go("#/state/map/second").click("#entries [data-action=delete]").find("dialog[open]");
         browser.run("history.back()");
         browser.says("#entries-title", "first").until("it closes", "return !document.querySelector('dialog[open]')");
-        assertEquals("v", read("maps/second/k").get("value").asText());
+        assertEquals("v", read("maps/second/k").get("value").asString());
     }
 
     @Test

@@ -3,13 +3,13 @@ package dev.hearsay.compatibility;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.repository.Repository;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 /** What people call, ask and configure, in the last release, this build has, too. What is new needs no change here. */
 @Tag("slow")

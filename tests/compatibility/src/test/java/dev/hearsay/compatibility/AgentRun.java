@@ -1,7 +1,5 @@
 package dev.hearsay.compatibility;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.net.Await;
 import dev.hearsay.net.Ports;
 import java.io.IOException;
@@ -19,6 +17,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** An agent of some build, on the loopback interface. */
 final class AgentRun implements AutoCloseable {

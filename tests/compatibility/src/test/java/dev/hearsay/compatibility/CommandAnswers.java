@@ -1,13 +1,13 @@
 package dev.hearsay.compatibility;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What commands answer to programs: with {@code -format=json} a line for each field with its type, and exit codes. */
 final class CommandAnswers {
@@ -62,7 +62,7 @@ final class CommandAnswers {
         for (Map.Entry<String, JsonNode> field : value.properties()) {
             fields(lines, at + " ." + field.getKey(), field.getValue());
         }
-        value.elements().forEachRemaining(element -> {
+        value.forEach(element -> {
             if (value.isArray()) {
                 fields(lines, at + " []", element);
             }

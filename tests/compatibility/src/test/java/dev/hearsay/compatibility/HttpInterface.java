@@ -1,10 +1,10 @@
 package dev.hearsay.compatibility;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What an agent's OpenAPI document offers: a line for each route, parameter, status and field, with its type. What a request has to say
@@ -36,10 +36,10 @@ final class HttpInterface {
     private void route(String route, JsonNode operation) {
         lines.add(route);
         for (JsonNode parameter : operation.path("parameters")) {
-            if (parameter.path("in").asText().equals("query")) {
-                String name = "?" + parameter.path("name").asText();
+            if (parameter.path("in").asString().equals("query")) {
+                String name = "?" + parameter.path("name").asString();
                 lines.add(
-                        route + " " + name + " " + parameter.at("/schema/type").asText());
+                        route + " " + name + " " + parameter.at("/schema/type").asString());
                 if (parameter.path("required").asBoolean()) {
                     lines.add(route + NEEDS + name);
                 }
@@ -66,16 +66,16 @@ final class HttpInterface {
     private void form(String at, JsonNode schema, boolean request) {
         JsonNode form = schema;
         while (form.has("$ref")) {
-            form = document.at(form.get("$ref").asText().substring(1));
+            form = document.at(form.get("$ref").asString().substring(1));
         }
-        String type = form.path("type").asText();
+        String type = form.path("type").asString();
         lines.add((at + " " + type).strip());
         for (Map.Entry<String, JsonNode> field : form.path("properties").properties()) {
             form(at + " ." + field.getKey(), field.getValue(), request);
         }
         if (request) {
             for (JsonNode required : form.path("required")) {
-                lines.add(at + NEEDS + "." + required.asText());
+                lines.add(at + NEEDS + "." + required.asString());
             }
         }
         if (form.has("items")) {

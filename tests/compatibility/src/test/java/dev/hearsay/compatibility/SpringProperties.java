@@ -1,12 +1,12 @@
 package dev.hearsay.compatibility;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The properties of the starter and the cache, as IDEs show them: a line for each, with its type. */
 final class SpringProperties {
@@ -18,8 +18,8 @@ final class SpringProperties {
             Path metadata = checkout.resolve(module + "/target/classes/META-INF/spring-configuration-metadata.json");
             for (JsonNode property :
                     new ObjectMapper().readTree(metadata.toFile()).path("properties")) {
-                lines.add(property.path("name").asText() + ": "
-                        + property.path("type").asText());
+                lines.add(property.path("name").asString() + ": "
+                        + property.path("type").asString());
             }
         }
         return lines;

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.net.Await;
@@ -31,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Agents start with the files of earlier releases, unchanged. They listen on the loopback addresses that those files name. */
 @Tag("slow")
@@ -84,7 +84,7 @@ class StoredAgentsTest {
                     "it finds the member of its snapshot",
                     BOUND,
                     () -> agent.json("/v1/members")
-                            .findValuesAsText("name")
+                            .findValuesAsString("name")
                             .equals(List.of("load-balancer-1", "stored-a")));
             Await.until("both members tell their keys", BOUND, () -> keys(agent).equals(KEYS));
             assertServesItsState(agent);
@@ -99,7 +99,7 @@ class StoredAgentsTest {
         Map<String, String> keys = new TreeMap<>();
         for (JsonNode key : agent.json("/v1/keys").findParents("fingerprint")) {
             keys.put(
-                    key.get("fingerprint").asText(),
+                    key.get("fingerprint").asString(),
                     key.get("members") + " have it, " + key.get("primary") + " use it");
         }
         return keys;
@@ -144,7 +144,7 @@ class StoredAgentsTest {
 
     /** Each of the lines has a handler and the event that it was called for. */
     private static void assertHandlersHear(AgentRun agent, Path files, String... lines) throws Exception {
-        String name = agent.json("/v1/agent").findPath("name").asText();
+        String name = agent.json("/v1/agent").findPath("name").asString();
         for (String event : List.of("deploy", "one", "two")) {
             agent.post("/v1/events", "{\"name\": \"" + event + "\", \"payload\": \"hello\", \"coalesce\": false}");
         }
@@ -196,8 +196,8 @@ class StoredAgentsTest {
             assertAbsent(agent, consul + "kv/config/deleted");
             List<String> many = new ArrayList<>();
             for (JsonNode key : agent.json(consul + "kv/many/?recurse")) {
-                many.add("map kv '" + key.get("Key").asText() + "' = '"
-                        + new String(Base64.getDecoder().decode(key.get("Value").asText()), UTF_8) + "'");
+                many.add("map kv '" + key.get("Key").asString() + "' = '"
+                        + new String(Base64.getDecoder().decode(key.get("Value").asString()), UTF_8) + "'");
             }
             assertFalse(many.isEmpty());
             assertEquals(

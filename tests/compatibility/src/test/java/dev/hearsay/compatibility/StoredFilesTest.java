@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.net.Await;
 import java.io.IOException;
@@ -26,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What each release has written opens, and all of it is there. */
 class StoredFilesTest {
@@ -81,7 +81,7 @@ class StoredFilesTest {
         assertEquals(
                 List.of("1", "small-json", "1", "5", "20.0"),
                 Stream.of("format", "scenario", "seed", "members", "seconds")
-                        .map(field -> result.path(field).asText())
+                        .map(field -> result.path(field).asString())
                         .toList());
         assertEquals(
                 "network.loss,seed,passed,failure 0%,1,true, 0%,2,true, 0%,3,true, 0%,4,true, 5%,1,true, 5%,2,true, 5%,3,true, 5%,4,true,",

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.net.Await;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** All clients follow one scenario together, because Prometheus takes five to ten seconds for each step. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
@@ -102,7 +102,7 @@ class ConsulClientsTest {
                     JsonNode checks = instance.path("Checks");
                     return List.of(
                             instance.at("/Service/Tags").toString(),
-                            checks.findValuesAsText("Status"),
+                            checks.findValuesAsString("Status"),
                             checks.toString().contains("all is well"));
                 }));
     }

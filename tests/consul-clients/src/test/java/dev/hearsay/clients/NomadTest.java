@@ -2,8 +2,6 @@ package dev.hearsay.clients;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.agent.AgentProcess;
 import dev.hearsay.net.Await;
 import java.io.IOException;
@@ -19,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Nomad runs the job {@code shop.nomad.hcl} beside an agent at Consul's address. */
 class NomadTest {
@@ -111,7 +111,7 @@ class NomadTest {
         Map<String, String> statuses = new TreeMap<>();
         get("health/checks/shop")
                 .forEach(check -> statuses.put(
-                        check.path("Name").asText(), check.path("Status").asText()));
+                        check.path("Name").asString(), check.path("Status").asString()));
         return statuses;
     }
 

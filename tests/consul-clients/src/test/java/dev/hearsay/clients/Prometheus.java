@@ -2,7 +2,6 @@ package dev.hearsay.clients;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.net.Await;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
 
 /** A Prometheus with the configuration {@code NAME.yml}. It sees its active targets. */
 record Prometheus(String name, String address, Program program) implements Client {
@@ -43,8 +43,9 @@ record Prometheus(String name, String address, Program program) implements Clien
         Set<String> seen = new TreeSet<>();
         for (JsonNode target : Http.get(address + "/api/v1/targets").at("/data/activeTargets")) {
             JsonNode labels = target.path("labels");
-            seen.add(labels.path("id").asText() + "@" + labels.path("instance").asText() + "/"
-                    + labels.path("version").asText());
+            seen.add(
+                    labels.path("id").asString() + "@" + labels.path("instance").asString() + "/"
+                            + labels.path("version").asString());
         }
         return seen;
     }

@@ -1,6 +1,5 @@
 package dev.hearsay.clients;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import dev.hearsay.agent.AgentProcess;
 import dev.hearsay.net.Await;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.databind.JsonNode;
 
 /** Two agents, and the web servers that they check. Clients talk only to the front agent. */
 final class Shop implements AutoCloseable {

@@ -56,6 +56,6 @@ class SpringBootAdminTest {
                 "it lists " + addresses + " (see " + admin.log() + ")",
                 Duration.ofSeconds(90),
                 () -> addresses.equals(Set.copyOf(
-                        Http.get(FRONT + ":" + ADMIN_PORT + "/instances").findValuesAsText("serviceUrl"))));
+                        Http.get(FRONT + ":" + ADMIN_PORT + "/instances").findValuesAsString("serviceUrl"))));
     }
 }

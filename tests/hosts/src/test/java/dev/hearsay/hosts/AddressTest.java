@@ -25,7 +25,7 @@ class AddressTest {
             AgentOnHost second = b.agent("-join=10.1.0.100");
 
             first.awaitStatus("b", "alive");
-            assertEquals("10.1.0.1", second.member("a").path("address").asText());
+            assertEquals("10.1.0.1", second.member("a").path("address").asString());
         }
     }
 
@@ -34,7 +34,7 @@ class AddressTest {
         try (Network network = Network.create()) {
             Host a = network.host("a").bridge("docker0", "172.17.0.1/16").plug("eth0", "lan", "10.1.0.1/24");
 
-            assertEquals("10.1.0.1", a.agent().member("a").path("address").asText());
+            assertEquals("10.1.0.1", a.agent().member("a").path("address").asString());
         }
     }
 
@@ -49,7 +49,7 @@ class AddressTest {
             AgentOnHost second = b.agent("-retry-join=10.2.0.1");
 
             first.awaitStatus("b", "alive");
-            assertEquals("10.2.0.2", first.member("b").path("address").asText());
+            assertEquals("10.2.0.2", first.member("b").path("address").asString());
             second.process().awaitLog("10.1.0.2 (eth0)");
         }
     }
@@ -62,7 +62,7 @@ class AddressTest {
 
             AgentOnHost agent = a.agent("-allow-cidr=10.2.0.0/16");
 
-            assertEquals("10.2.0.2", agent.member("a").path("address").asText());
+            assertEquals("10.2.0.2", agent.member("a").path("address").asString());
         }
     }
 
@@ -77,7 +77,7 @@ class AddressTest {
 
             first.awaitStatus("b", "alive");
             second.awaitStatus("a", "alive");
-            assertEquals("fd00:1::2", first.member("b").path("address").asText());
+            assertEquals("fd00:1::2", first.member("b").path("address").asString());
         }
     }
 
@@ -90,11 +90,11 @@ class AddressTest {
             AgentOnHost first = a.agent("-join=10.1.0.3");
 
             AgentOnHost agent = late.agent("-retry-join=10.1.0.1", "-bootstrap=always", "-retry-interval=1s");
-            assertEquals("127.0.0.1", agent.member("late").path("address").asText());
+            assertEquals("127.0.0.1", agent.member("late").path("address").asString());
             late.run("ip", "address", "add", "10.1.0.2/24", "dev", "eth0");
 
             first.awaitStatus("late", "alive");
-            assertEquals("10.1.0.2", first.member("late").path("address").asText());
+            assertEquals("10.1.0.2", first.member("late").path("address").asString());
             serf.awaitMember("late", "10.1.0.2", "alive");
         }
     }
@@ -115,7 +115,7 @@ class AddressTest {
             serf.awaitMember("moving", "10.1.0.9", "alive");
             first.await(
                     "a sees moving at its new address",
-                    () -> first.member("moving").path("address").asText().equals("10.1.0.9"));
+                    () -> first.member("moving").path("address").asString().equals("10.1.0.9"));
             first.awaitStatus("moving", "alive");
             assertTrue(serf.log().contains("EventMemberLeave: moving"), serf::log);
             assertFalse(serf.log().contains("EventMemberFailed: moving"), serf::log);
@@ -141,7 +141,7 @@ class AddressTest {
             moving.renumber("eth0", "10.1.0.2/24", "10.1.0.9/24");
             first.await(
                     "a sees moving at its new address",
-                    () -> first.member("moving").path("address").asText().equals("10.1.0.9"));
+                    () -> first.member("moving").path("address").asString().equals("10.1.0.9"));
             away.replug("eth0");
 
             serf.awaitMember("moving", "10.1.0.9", "alive");
@@ -171,7 +171,7 @@ class AddressTest {
             late.run("ip", "address", "add", "10.1.0.2/24", "dev", "eth0");
 
             first.awaitStatus("late", "alive");
-            assertEquals("10.1.0.2", first.member("late").path("address").asText());
+            assertEquals("10.1.0.2", first.member("late").path("address").asString());
         }
     }
 }

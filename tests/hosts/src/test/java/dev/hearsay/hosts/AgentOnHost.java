@@ -1,10 +1,10 @@
 package dev.hearsay.hosts;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.net.Await;
 import java.io.IOException;
 import java.util.concurrent.Callable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** An agent of a host, asked over HTTP from that host, as only it can reach it. */
 final class AgentOnHost {
@@ -31,7 +31,7 @@ final class AgentOnHost {
     /** The member as this agent sees it; a missing node if it does not know it. */
     JsonNode member(String name) throws IOException, InterruptedException {
         for (JsonNode member : json("/v1/members").path("members")) {
-            if (member.path("name").asText().equals(name)) {
+            if (member.path("name").asString().equals(name)) {
                 return member;
             }
         }
@@ -42,7 +42,7 @@ final class AgentOnHost {
     void awaitStatus(String name, String status) throws IOException {
         await(
                 host.name() + " sees " + name + " " + status,
-                () -> member(name).path("status").asText().equals(status));
+                () -> member(name).path("status").asString().equals(status));
     }
 
     /** Waits until the condition holds; otherwise fails with what the agent said. */

@@ -2,8 +2,6 @@ package dev.hearsay.hosts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import dev.hearsay.net.Await;
 import java.io.IOException;
@@ -30,6 +28,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Plays a file of steps against Consul and an agent on this host, and exits with 1 if one has another result. The file explains its form. */
 final class ConsulSteps {
@@ -144,12 +144,12 @@ final class ConsulSteps {
             // Consul's filter for passing instances shuffles them.
             List<JsonNode> sortedById = answer.json()
                     .valueStream()
-                    .sorted(Comparator.comparing(each -> each.at("/Service/ID").asText()))
+                    .sorted(Comparator.comparing(each -> each.at("/Service/ID").asString()))
                     .toList();
             leaves(JSON.valueToTree(sortedById), "", fields);
             if (call.path().startsWith("kv/")) {
-                List<String> indexes = new ArrayList<>(answer.json().findValuesAsText("CreateIndex"));
-                indexes.addAll(answer.json().findValuesAsText("ModifyIndex"));
+                List<String> indexes = new ArrayList<>(answer.json().findValuesAsString("CreateIndex"));
+                indexes.addAll(answer.json().findValuesAsString("ModifyIndex"));
                 List<Long> sorted = indexes.stream().map(Long::valueOf).sorted().toList();
                 fields.put(
                         "the order of indexes",
@@ -223,7 +223,7 @@ final class ConsulSteps {
             JsonNode json = answer.body.matches("(?s)[\\[{].*") ? answer.json() : JSON.missingNode();
             return what.startsWith("/")
                     ? json.at(what).toString()
-                    : json.findValuesAsText(what).stream().sorted().toList().toString();
+                    : json.findValuesAsString(what).stream().sorted().toList().toString();
         }
 
         private String watch(String marked, String path) throws IOException {

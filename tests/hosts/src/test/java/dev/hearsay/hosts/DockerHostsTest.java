@@ -19,8 +19,8 @@ class DockerHostsTest {
 
             first.awaitStatus("b", "alive");
             second.awaitStatus("a", "alive");
-            assertEquals("192.168.7.1", first.member("a").path("address").asText());
-            assertEquals("192.168.7.2", first.member("b").path("address").asText());
+            assertEquals("192.168.7.1", first.member("a").path("address").asString());
+            assertEquals("192.168.7.2", first.member("b").path("address").asString());
         }
     }
 }

@@ -132,8 +132,11 @@ class SeedNamesTest {
             for (AgentOnHost each : new AgentOnHost[] {a, b, moved}) {
                 each.await(
                         "moved is alive at its new address",
-                        () -> each.member("moved").path("address").asText().equals("10.2.0.4")
-                                && each.member("moved").path("status").asText().equals("alive"));
+                        () -> each.member("moved").path("address").asString().equals("10.2.0.4")
+                                && each.member("moved")
+                                        .path("status")
+                                        .asString()
+                                        .equals("alive"));
             }
         }
     }

@@ -1,12 +1,12 @@
 package dev.hearsay.hosts;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.net.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A real Serf agent on a host. Where there is no {@code serf}, the test says so and is skipped. */
 final class SerfOnHost {
@@ -34,9 +34,9 @@ final class SerfOnHost {
             Await.until("serf sees " + name + " " + status + " at " + address, Network.BOUND, () -> {
                 for (JsonNode member : JSON.readTree(host.run("serf", "members", "-format=json"))
                         .path("members")) {
-                    if (member.path("name").asText().equals(name)) {
-                        return member.path("status").asText().equals(status)
-                                && member.path("addr").asText().startsWith(address + ":");
+                    if (member.path("name").asString().equals(name)) {
+                        return member.path("status").asString().equals(status)
+                                && member.path("addr").asString().startsWith(address + ":");
                     }
                 }
                 return false;

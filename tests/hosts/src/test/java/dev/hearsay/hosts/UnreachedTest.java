@@ -3,11 +3,11 @@ package dev.hearsay.hosts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.agent.AgentProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
 
 /** An agent that others do not reach says so, with the address and what to do, until they do. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -25,8 +25,8 @@ class UnreachedTest {
             AgentOnHost second = b.agent("-join=10.1.0.1", "-advertise=10.1.0.99");
 
             second.await("b notices", () -> !health(second).path("reached").asBoolean());
-            assertEquals("10.1.0.99:7946", health(second).path("address").asText());
-            String advice = health(second).path("advice").asText();
+            assertEquals("10.1.0.99:7946", health(second).path("address").asString());
+            String advice = health(second).path("advice").asString();
             assertTrue(advice.contains("10.1.0.99:7946") && advice.contains("-advertise"), advice);
             second.process().awaitLog("[WARN] hearsay: member 'b': " + advice);
             assertTrue(second.get("/metrics").contains("hearsay_reached 0.0"));
@@ -54,7 +54,7 @@ class UnreachedTest {
             b.run("ip", "rule", "add", "pref", "5", "iif", "eth0", "ipproto", "udp", "blackhole");
 
             second.await("b notices", () -> !health(second).path("reached").asBoolean());
-            String advice = health(second).path("advice").asText();
+            String advice = health(second).path("advice").asString();
             assertTrue(advice.contains("let UDP port 7946 in"), advice);
             b.run("ip", "rule", "del", "pref", "5");
             second.await(
@@ -74,7 +74,7 @@ class UnreachedTest {
 
             b.unplug("eth0");
             second.await("b notices", () -> !health(second).path("reached").asBoolean());
-            String advice = health(second).path("advice").asText();
+            String advice = health(second).path("advice").asString();
             assertTrue(advice.startsWith("no other member answers this member"), advice);
             second.process().awaitLog("[WARN] hearsay: member 'b': " + advice);
             assertTrue(health(second).path("ready").asBoolean(), "to end it would mend nothing");
@@ -84,7 +84,7 @@ class UnreachedTest {
                     "b notices that too", () -> health(second).path("reached").asBoolean());
             second.process().awaitLog("other members reach this member at 10.1.0.2:7946 again");
             second.awaitStatus("a", "alive");
-            assertEquals("", health(second).path("advice").asText());
+            assertEquals("", health(second).path("advice").asString());
         }
     }
 

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.gossipsub.Identity;
 import dev.hearsay.gossipsub.MessageIds;
 import dev.hearsay.gossipsub.Peer;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 @Tag("slow")
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -186,7 +186,7 @@ class InteropTest {
                     "request", Map.of("address", ours.address().toString(), "protocol", "/twice/1", "text", "ab"));
 
             assertEquals("kcolb", new String(reversed, UTF_8));
-            assertEquals("abab", twice.asText());
+            assertEquals("abab", twice.asString());
         }
     }
 

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.gossipsub.Multiaddr;
 import java.io.IOException;
@@ -16,6 +14,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** One Node.js process, which runs any number of js-libp2p nodes. {@code commands.mjs} has its side. */
 final class JsLibp2p implements AutoCloseable {
@@ -35,7 +35,7 @@ final class JsLibp2p implements AutoCloseable {
 
     /** Starts a node, with options of {@code start} in {@code libp2p.mjs}. */
     Node start(Map<String, ?> options) {
-        return new Node(Multiaddr.parse(call("start", options).asText()));
+        return new Node(Multiaddr.parse(call("start", options).asString()));
     }
 
     /** Returns a new key of that kind. */
@@ -57,7 +57,7 @@ final class JsLibp2p implements AutoCloseable {
             assertNotNull(line, "js-libp2p has ended: see target/js-libp2p.log");
             JsonNode answer = JSON.readTree(line);
             assertFalse(
-                    answer.has("error"), () -> name + ": " + answer.get("error").asText());
+                    answer.has("error"), () -> name + ": " + answer.get("error").asString());
             return answer.path("result");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -83,7 +83,7 @@ final class JsLibp2p implements AutoCloseable {
         }
 
         List<String> list(String name, Map<String, ?> arguments) {
-            return call(name, arguments).valueStream().map(JsonNode::asText).toList();
+            return call(name, arguments).valueStream().map(JsonNode::asString).toList();
         }
 
         @Override

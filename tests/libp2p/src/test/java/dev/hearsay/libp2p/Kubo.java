@@ -4,9 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hearsay.gossipsub.Multiaddr;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -20,6 +17,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A Kubo daemon, which has go-libp2p-pubsub inside. It is steered through its HTTP API. */
 final class Kubo implements Other {
@@ -49,7 +49,7 @@ final class Kubo implements Other {
             }
         }
         apiPort = port;
-        address = Multiaddr.parse(call("id").path("Addresses").path(0).asText());
+        address = Multiaddr.parse(call("id").path("Addresses").path(0).asString());
     }
 
     /** Starts a daemon with that key. */
@@ -104,8 +104,8 @@ final class Kubo implements Other {
                 for (String line; (line = lines.readLine()) != null; ) {
                     JsonNode message = JSON.readTree(line);
                     byte[] data = Base64.getUrlDecoder()
-                            .decode(message.path("data").asText("u").substring(1));
-                    received.add(Ours.line(message.get("from").asText(), data));
+                            .decode(message.path("data").asString("u").substring(1));
+                    received.add(Ours.line(message.get("from").asString(), data));
                 }
             } catch (IOException ignored) {
                 // The daemon has ended.
@@ -120,7 +120,7 @@ final class Kubo implements Other {
         return call("pubsub/peers?arg=" + multibase(topic))
                 .path("Strings")
                 .valueStream()
-                .map(JsonNode::asText)
+                .map(JsonNode::asString)
                 .toList();
     }
 

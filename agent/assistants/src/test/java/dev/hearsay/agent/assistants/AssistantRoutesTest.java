@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.Hearsay;
 import dev.hearsay.agent.config.ConfigException;
 import dev.hearsay.agent.config.ConfigSource;
@@ -29,6 +28,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 class AssistantRoutesTest {
     private static final String LIST = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"tools/list\"}";
@@ -62,9 +62,9 @@ class AssistantRoutesTest {
 
     @Test
     void mcpIsOffUnlessAskedForAndCanBeReadOnly() throws Exception {
-        assertTrue(send(404, mcp(LIST)).at("/error/message").asText().contains("-mcp=on"));
+        assertTrue(send(404, mcp(LIST)).at("/error/message").asString().contains("-mcp=on"));
         host.flags.put(Setting.MCP, List.of("Read-Only"));
-        assertEquals(List.of("status", "note_read"), send(200, mcp(LIST)).findValuesAsText("name"));
+        assertEquals(List.of("status", "note_read"), send(200, mcp(LIST)).findValuesAsString("name"));
     }
 
     @Test
@@ -96,7 +96,7 @@ class AssistantRoutesTest {
     void aBatchIsAnsweredUnlessItsRevisionHasNone() throws Exception {
         host.flags.put(Setting.MCP, List.of("on"));
         String batch = "[" + LIST + "," + LIST.replace(":1", ":2") + "]";
-        assertEquals(List.of("1", "2"), send(200, mcp(batch)).findValuesAsText("id"));
+        assertEquals(List.of("1", "2"), send(200, mcp(batch)).findValuesAsString("id"));
         send(202, mcp("[{\"jsonrpc\":\"2.0\",\"method\":\"notifications/initialized\"}]"));
         send(400, mcp(batch).header("MCP-Protocol-Version", "2025-11-25"));
     }
@@ -107,37 +107,37 @@ class AssistantRoutesTest {
                 new OpenApiTest.Session(server, send(200, Site.request(server, "/v1/openapi.json")));
         String first = session.ask(201, "POST", "/v1/tasks", "{\"title\":\"a\"}")
                 .get("id")
-                .asText();
+                .asString();
         session.ask(201, "POST", "/v1/tasks", "{\"title\":\"b\"}");
         session.ask(201, "POST", "/v1/tasks", "{\"title\":\"c\",\"after\":[\"" + first + "\"]}");
         session.ask(400, "POST", "/v1/tasks", "{\"title\":\"d\",\"after\":[\"nope\"]}");
         session.ask(400, "POST", "/v1/tasks", "{\"title\":\"d\",\"after\":[null]}");
         JsonNode board = session.ask(200, "GET", "/v1/tasks?limit=1", "");
         assertEquals(2, board.at("/ready/total").asInt());
-        assertEquals(List.of("a"), board.get("ready").findValuesAsText("title"));
-        assertEquals(first, board.at("/blocked/tasks/0/waits_for/0").asText());
+        assertEquals(List.of("a"), board.get("ready").findValuesAsString("title"));
+        assertEquals(first, board.at("/blocked/tasks/0/waits_for/0").asString());
         String task = "/v1/tasks/" + first;
         assertEquals(
                 "a",
                 session.ask(200, "PATCH", task, "{\"priority\":\"high\"}")
                         .get("title")
-                        .asText());
+                        .asString());
         session.ask(400, "PATCH", task, "{\"priority\":\"soon\"}");
         session.ask(200, "POST", task + "/actions", "{\"action\":\"fail\",\"text\":\"no password\"}");
         assertEquals(
                 first + " has failed.",
                 session.ask(400, "POST", task + "/actions", "{\"action\":\"take_back\"}")
                         .at("/error/message")
-                        .asText());
+                        .asString());
         assertEquals(
                 List.of("failed"),
-                session.ask(200, "GET", "/v1/tasks?search=password", "").findValuesAsText("stage"));
+                session.ask(200, "GET", "/v1/tasks?search=password", "").findValuesAsString("stage"));
         for (String text : List.of("one", "two")) {
             session.ask(200, "POST", "/v1/board/notes", "{\"key\":\"k\",\"text\":\"" + text + "\",\"replaces\":[]}");
         }
         assertEquals(
                 List.of("two", "one"),
-                session.ask(200, "GET", "/v1/board/notes", "").findValuesAsText("text"));
+                session.ask(200, "GET", "/v1/board/notes", "").findValuesAsString("text"));
         session.ask(400, "POST", "/v1/board/messages", "{\"text\":\"anybody?\"}");
         session.ask(200, "GET", "/v1/board/messages", "");
         host.notReady = "joining";

@@ -66,7 +66,7 @@ class NotesAndMailTest {
         sim.crash(1).run(Duration.ofSeconds(30));
         assertEquals(
                 "n1",
-                ann.call("send", "text", "for you", "to", "n1").at("/absent/0").asText());
+                ann.call("send", "text", "for you", "to", "n1").at("/absent/0").asString());
         ann.call("send", "text", "for all");
         sim.restart(1);
         Session back = new Session(sim, 1, false);
@@ -75,7 +75,7 @@ class NotesAndMailTest {
                         .join("n0")
                         .thenCompose(joined -> sim.cluster(1).state().caughtUp("n0")),
                 Duration.ofMinutes(1));
-        assertEquals(List.of("unread", "for you", "for all"), back.call("wait").findValuesAsText("untrusted_text"));
+        assertEquals(List.of("unread", "for you", "for all"), back.call("wait").findValuesAsString("untrusted_text"));
     }
 
     @Test
@@ -87,11 +87,11 @@ class NotesAndMailTest {
         var sent = sender.start("send", "text", "hello");
         fresh.run(Duration.ofSeconds(2));
 
-        assertEquals(List.of("hello"), late.call("wait").findValuesAsText("untrusted_text"));
+        assertEquals(List.of("hello"), late.call("wait").findValuesAsString("untrusted_text"));
         assertEquals(1, sender.await(sent).json().get("sent_to").asInt());
     }
 
     private static List<String> read(Session reader, String key) {
-        return reader.call("note_read", "key", key).findValuesAsText("untrusted_text");
+        return reader.call("note_read", "key", key).findValuesAsString("untrusted_text");
     }
 }

@@ -34,7 +34,7 @@ class PathClaimsTest {
         ann.call("release", "task", tax, "result", "done", "paths", ".");
         ann.assertRefused("only with the task", "release", "paths", ".");
         bob.assertRefused("held by 'n0'", "claim", "paths", "src/pay.ts");
-        assertEquals("src/cart.ts", ann.call("wait").at("/free_paths/0").asText());
+        assertEquals("src/cart.ts", ann.call("wait").at("/free_paths/0").asString());
     }
 
     @ParameterizedTest
@@ -87,7 +87,7 @@ class PathClaimsTest {
         sim.isolate(0).run(Duration.ofSeconds(60));
         bob.call("claim", "paths", "a.ts");
         sim.heal().awaitAgreement(Duration.ofMinutes(5));
-        assertEquals("*.ts", ann.call("wait").at("/lost_paths/0").asText());
+        assertEquals("*.ts", ann.call("wait").at("/lost_paths/0").asString());
         assertFalse(bob.call("wait").has("lost_paths"));
     }
 

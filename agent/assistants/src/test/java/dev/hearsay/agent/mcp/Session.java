@@ -4,9 +4,6 @@ import static dev.hearsay.agent.lean.GoJson.object;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.agent.tasks.Board;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -15,6 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** An assistant's session with its member, in virtual time. Arguments are alternating names and values. */
 final class Session {
@@ -34,7 +34,7 @@ final class Session {
             assertFalse(error, text);
             try {
                 return JSON.readTree(text);
-            } catch (JsonProcessingException e) {
+            } catch (JacksonException e) {
                 throw new AssertionError(text, e);
             }
         }
@@ -65,10 +65,10 @@ final class Session {
         return server.answer(new Request(1, "tools/call", params, false), cancelled)
                 .thenApply(response -> JSON.<JsonNode>valueToTree(response.message()))
                 .thenApply(json -> json.has("error")
-                        ? new Said(true, json.at("/error/message").asText())
+                        ? new Said(true, json.at("/error/message").asString())
                         : new Said(
                                 json.at("/result/isError").asBoolean(),
-                                json.at("/result/content/0/text").asText()));
+                                json.at("/result/content/0/text").asString()));
     }
 
     Said await(CompletableFuture<Said> call) {
@@ -82,15 +82,15 @@ final class Session {
     String add(String title, String... after) {
         return call("task_add", "title", title, "after", List.of(after))
                 .get("task")
-                .asText();
+                .asString();
     }
 
     String stage(String id) {
-        return call("status", "task", id).get("stage").asText();
+        return call("status", "task", id).get("stage").asString();
     }
 
     String claimNext() {
-        return call("claim").get("task").asText();
+        return call("claim").get("task").asString();
     }
 
     void assertRefused(String words, String tool, Object... arguments) {

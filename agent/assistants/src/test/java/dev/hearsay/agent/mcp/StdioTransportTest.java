@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.Hearsay;
 import dev.hearsay.agent.tasks.Board;
 import dev.hearsay.api.Cluster;
@@ -19,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** The protocol on a pair of streams. */
 class StdioTransportTest {
@@ -35,12 +35,12 @@ class StdioTransportTest {
                 request(4, "tools/list", meta.formatted("2026-07-28")),
                 request(5, "tools/list", meta.formatted("2031-01-01")),
                 request(6, "server/discover", ""));
-        assertEquals("2025-06-18", answers.get(0).at("/result/protocolVersion").asText());
-        assertEquals("2025-11-25", answers.get(1).at("/result/protocolVersion").asText());
+        assertEquals("2025-06-18", answers.get(0).at("/result/protocolVersion").asString());
+        assertEquals("2025-11-25", answers.get(1).at("/result/protocolVersion").asString());
         assertEquals(8, answers.get(2).at("/result/tools").size());
         assertFalse(answers.get(2).get("result").has("resultType"));
-        assertEquals("complete", answers.get(3).at("/result/resultType").asText());
-        assertEquals("2026-07-28", answers.get(4).at("/error/data/supported/0").asText());
+        assertEquals("complete", answers.get(3).at("/result/resultType").asString());
+        assertEquals("2026-07-28", answers.get(4).at("/error/data/supported/0").asString());
         assertEquals(RpcError.INVALID_PARAMS, answers.get(5).at("/error/code").asInt());
     }
 
@@ -74,16 +74,16 @@ class StdioTransportTest {
                 List.of(PING, notification, request(2, "tools/list", ""), "17", initialize)
                         .toString(),
                 Collections.nCopies(101, PING).toString());
-        assertEquals("2025-03-26", answers.get(0).at("/result/protocolVersion").asText());
-        assertEquals(List.of("p", "2", "1"), answers.get(1).findValuesAsText("id"));
-        assertEquals(List.of("-32600", "-32600"), answers.get(1).findValuesAsText("code"));
-        assertTrue(answers.get(2).at("/error/message").asText().contains("1 to 100"));
+        assertEquals("2025-03-26", answers.get(0).at("/result/protocolVersion").asString());
+        assertEquals(List.of("p", "2", "1"), answers.get(1).findValuesAsString("id"));
+        assertEquals(List.of("-32600", "-32600"), answers.get(1).findValuesAsString("code"));
+        assertTrue(answers.get(2).at("/error/message").asString().contains("1 to 100"));
     }
 
     @Test
     void everyToolSaysWhetherItWritesOrOverwrites() throws Exception {
         for (JsonNode tool : serve(request(1, "tools/list", "")).get(0).at("/result/tools")) {
-            String name = tool.get("name").asText();
+            String name = tool.get("name").asString();
             assertEquals(
                     name.equals("note_read"),
                     tool.at("/annotations/readOnlyHint").asBoolean(false),
@@ -106,8 +106,8 @@ class StdioTransportTest {
         parts.add(lines("", PING));
         List<JsonNode> answers =
                 serve(new CompletableFuture<>(), new SequenceInputStream(Collections.enumeration(parts)));
-        assertTrue(answers.get(0).at("/error/message").asText().contains("more than 1048576 bytes"));
-        assertEquals("p", answers.get(1).get("id").asText());
+        assertTrue(answers.get(0).at("/error/message").asString().contains("more than 1048576 bytes"));
+        assertEquals("p", answers.get(1).get("id").asString());
     }
 
     @Test

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.api.Codec;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Tasks that fail, come back and change, in virtual time. */
 @Tag("slow")
@@ -33,11 +33,11 @@ class TaskLifeTest {
                 drop,
                 bob.call("release", "task", backup, "outcome", "failed", "result", "no password")
                         .at("/still_blocked/0")
-                        .asText());
+                        .asString());
         cat.assertRefused("Stop and tell the user", "claim");
         cat.assertRefused(backup + " (failed)", "claim", "task", drop);
         ann.call("task_add", "task", backup, "action", "reopen", "reason", "see the vault");
-        assertEquals(List.of("see the vault", "no password"), cat.call("claim").findValuesAsText("untrusted_text"));
+        assertEquals(List.of("see the vault", "no password"), cat.call("claim").findValuesAsString("untrusted_text"));
         cat.call("release", "task", backup, "result", "Failed backups are retried");
         assertEquals(drop, bob.claimNext());
     }
@@ -53,13 +53,13 @@ class TaskLifeTest {
     void priorityOrdersTasksButDoesNotKeepOneThatWasGivenBackInFront() {
         String urgent = ann.call("task_add", "title", "Hotfix", "priority", "Urgent")
                 .get("task")
-                .asText();
+                .asString();
         assertEquals(urgent, bob.claimNext());
         bob.call("release", "task", urgent, "outcome", "give_back", "result", "needs a Mac");
-        assertEquals(backup, cat.call("status").at("/ready/0/id").asText());
+        assertEquals(backup, cat.call("status").at("/ready/0/id").asString());
         ann.call("task_add", "task", urgent, "priority", "high");
         assertEquals(
-                "needs a Mac", cat.call("claim").at("/history/0/untrusted_text").asText());
+                "needs a Mac", cat.call("claim").at("/history/0/untrusted_text").asString());
     }
 
     @Test
@@ -68,16 +68,16 @@ class TaskLifeTest {
                 "blocked",
                 bob.call("task_add", "task", drop, "title", "Drop the table")
                         .get("stage")
-                        .asText());
+                        .asString());
         List.of(
                         bob.start("task_add", "task", drop, "title", "Archive it"),
                         cat.start("task_add", "task", drop, "after", List.of()))
                 .forEach(call -> ann.await(call).json());
         assertEquals(
                 "Archive it",
-                ann.call("claim", "task", drop).get("untrusted_title").asText());
+                ann.call("claim", "task", drop).get("untrusted_title").asString());
         bob.call("task_add", "task", drop, "title", "Keep it");
-        assertTrue(ann.call("wait").at("/messages/0/untrusted_text").asText().contains("was edited"));
+        assertTrue(ann.call("wait").at("/messages/0/untrusted_text").asString().contains("was edited"));
     }
 
     @Test
@@ -89,7 +89,7 @@ class TaskLifeTest {
             assertEquals(0, ann.call("status").get("paths").size());
             assertEquals(
                     "new plan",
-                    bob.call("wait").at("/lost_because/0/last/untrusted_text").asText());
+                    bob.call("wait").at("/lost_because/0/last/untrusted_text").asString());
             bob.assertRefused("was not saved", "release", "task", backup, "result", "finished");
             assertEquals("blocked", cat.stage(drop));
         }
@@ -108,8 +108,8 @@ class TaskLifeTest {
         bob.call("release", "task", backup, "result", "see dump.sql");
         ann.call("task_add", "task", backup, "action", "reopen");
         assertEquals("blocked", cat.stage(drop));
-        assertEquals(List.of(backup), cat.call("status", "search", "DUMP table").findValuesAsText("id"));
-        assertEquals(List.of("see dump.sql"), bob.call("claim").findValuesAsText("untrusted_text"));
+        assertEquals(List.of(backup), cat.call("status", "search", "DUMP table").findValuesAsString("id"));
+        assertEquals(List.of("see dump.sql"), bob.call("claim").findValuesAsString("untrusted_text"));
         bob.call("release", "task", backup, "result", "again");
         assertEquals("ready", cat.stage(drop));
     }
@@ -119,8 +119,8 @@ class TaskLifeTest {
         bob.call("claim");
         sim.crash(1).run(Duration.ofSeconds(30));
         JsonNode claim = cat.call("claim");
-        assertEquals("n1", claim.at("/history/0/by").asText());
-        assertTrue(claim.get("next").asText().contains("unfinished work"));
+        assertEquals("n1", claim.at("/history/0/by").asString());
+        assertTrue(claim.get("next").asString().contains("unfinished work"));
     }
 
     @Test
@@ -132,7 +132,7 @@ class TaskLifeTest {
         assertEquals(
                 101,
                 sim.cluster(0).state().snapshot().map("hearsay.board/steps").size());
-        assertEquals("low", bob.call("claim").get("priority").asText());
+        assertEquals("low", bob.call("claim").get("priority").asString());
     }
 
     @Test
@@ -141,7 +141,7 @@ class TaskLifeTest {
         sim.pause(1).run(Duration.ofSeconds(30));
         cat.call("claim");
         sim.resume(1).awaitAgreement(Duration.ofMinutes(5));
-        assertEquals("db", bob.call("wait").at("/lost_paths/0").asText());
+        assertEquals("db", bob.call("wait").at("/lost_paths/0").asString());
         cat.call("claim", "paths", "db");
     }
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Cursors, and waits that a client abandons without cancelling them, in virtual time. */
 class WaitTest {
@@ -28,8 +28,8 @@ class WaitTest {
     private JsonNode news(int seconds) {
         JsonNode news = sim.await(bob.start("wait", "cursor", cursor, "seconds", seconds), MOMENT)
                 .json();
-        assertNotEquals(cursor, news.get("cursor").asText());
-        cursor = news.get("cursor").asText();
+        assertNotEquals(cursor, news.get("cursor").asString());
+        cursor = news.get("cursor").asString();
         return news;
     }
 
@@ -45,7 +45,7 @@ class WaitTest {
     }
 
     private static List<String> texts(JsonNode news) {
-        return news.path("messages").findValuesAsText("untrusted_text");
+        return news.path("messages").findValuesAsString("untrusted_text");
     }
 
     @Seeded

@@ -1,7 +1,5 @@
 package dev.hearsay.agent.cli;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.agent.PlainText;
 import dev.hearsay.agent.cli.command.FormattedCommand;
 import dev.hearsay.agent.cli.output.Columns;
@@ -17,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import tools.jackson.databind.json.JsonMapper;
 
 /** {@code hearsay doctor}. */
 @Command(
@@ -53,7 +52,7 @@ final class DoctorCommand extends FormattedCommand {
 
     @Override
     protected int run(RpcClient agent) throws IOException, RpcException {
-        ObjectMapper mapper = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+        JsonMapper mapper = JsonMapper.shared();
         byte[] body = agent.doctor();
         PoolReport report = mapper.readValue(body, PoolReport.class);
         if (json) {

@@ -2,8 +2,8 @@ package dev.hearsay.agent.demo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.agent.DaemonThreads;
+import dev.hearsay.agent.lean.JsonValues;
 import dev.hearsay.agent.rpc.LeaseClient;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.json.JsonMapper;
 
 /** What an application does through its agent: it offers a service, shares a value, and competes for a lease. */
 final class DemoApplication {
@@ -75,7 +76,7 @@ final class DemoApplication {
             post.setReadTimeout(60_000);
             post.setDoOutput(true);
             post.setRequestProperty("Content-Type", "application/json");
-            new ObjectMapper().writeValue(post.getOutputStream(), Map.of("title", title));
+            post.getOutputStream().write(JsonValues.write(Map.of("title", title)));
             post.getInputStream().close();
         }
     }
@@ -91,9 +92,12 @@ final class DemoApplication {
     /** Returns whether every voter tells the agent that it votes. */
     static boolean allVotersVote(DemoAgent agent) throws IOException, RpcException {
         try (RpcClient client = agent.connect()) {
-            return new ObjectMapper()
-                    .readTree(new LeaseClient(client).list()).path("voters").findValuesAsText("state").stream()
-                            .allMatch(LeaseStatus.State.READY.text()::equals);
+            return JsonMapper.shared()
+                    .readTree(new LeaseClient(client).list())
+                    .path("voters")
+                    .findValuesAsString("state")
+                    .stream()
+                    .allMatch(LeaseStatus.State.READY.text()::equals);
         }
     }
 

@@ -3,8 +3,6 @@ package dev.hearsay.agent.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.agent.InsideAgent;
 import dev.hearsay.agent.cli.service.ServicePrinter;
 import dev.hearsay.agent.rpc.RpcClient;
@@ -21,6 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 @Timeout(120)
 class ServicesCommandTest {
@@ -57,9 +57,9 @@ class ServicesCommandTest {
         assertEquals("There is no such instance of service 'web'\n[exit 1]\n", type("web -tag=v2"));
         type("maintenance -disable -id=web-2");
         JsonNode second = new ObjectMapper().readTree(type("web -format json")).at("/instances/1");
-        assertEquals("warning", second.get("status").asText());
-        assertEquals("b", second.at("/meta/zone").asText());
-        assertEquals("disk\nfull", second.at("/checks/1/output").asText());
+        assertEquals("warning", second.get("status").asString());
+        assertEquals("b", second.at("/meta/zone").asString());
+        assertEquals("disk\nfull", second.at("/checks/1/output").asString());
     }
 
     @Test

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.agent.AgentProcess;
 import dev.hearsay.net.Await;
 import java.io.ByteArrayOutputStream;
@@ -23,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** {@code hearsay tasks}, alone and beside a {@code hearsay mcp}. */
 @Tag("slow")
@@ -50,7 +50,7 @@ class TasksCommandTest {
                 List.of(second + "  ready      Build it", first + "  done   me  Design\\u001b[2J it"),
                 tasks(0).lines().toList());
         JsonNode shown = JSON.readTree(tasks(0, "show", first, "-format=json"));
-        assertEquals("see design.md", shown.at("/results/0/text").asText());
+        assertEquals("see design.md", shown.at("/results/0/text").asString());
     }
 
     @Test
@@ -74,7 +74,7 @@ class TasksCommandTest {
         awaitLast("watch", "task .* ready .*");
 
         for (String line : Files.readAllLines(project.resolve("mcp"))) {
-            assertEquals("2.0", JSON.readTree(line).get("jsonrpc").asText());
+            assertEquals("2.0", JSON.readTree(line).get("jsonrpc").asString());
         }
         assertTrue(Files.size(project.resolve("mcp.err")) > 0, "the log goes to standard error");
         watch.destroy();
@@ -105,7 +105,7 @@ class TasksCommandTest {
                 "first",
                 JSON.readTree(tasks(0, "note", "plan", "second", "-format=json"))
                         .at("/replaced/versions/0/text")
-                        .asText());
+                        .asString());
         assertEquals(3, tasks(0, "export").lines().count());
     }
 

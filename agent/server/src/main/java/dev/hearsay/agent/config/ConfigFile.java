@@ -1,12 +1,5 @@
 package dev.hearsay.agent.config;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonStreamContext;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
 import dev.hearsay.api.service.Services;
 import dev.hearsay.node.text.Durations;
 import dev.hearsay.node.text.NearestWord;
@@ -23,8 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.yaml.snakeyaml.error.Mark;
-import org.yaml.snakeyaml.error.MarkedYAMLException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Reads one configuration file, in the {@link Format} that its name ends in, or else as JSON. Each mistake is reported with file,
@@ -43,7 +38,7 @@ final class ConfigFile {
 
     private final Path file;
     private final Format format;
-    private final JsonParser parser;
+    private final ConfigTokens tokens;
     private final Mistakes mistakes;
     private final ConsulAddresses addresses;
     private final Map<Setting, RawValue> values = new LinkedHashMap<>();
@@ -54,10 +49,10 @@ final class ConfigFile {
     /** The key being read, for error lines; empty before the first. */
     private String key = "";
 
-    private ConfigFile(Path file, Format format, JsonParser parser, Mistakes mistakes, ConsulAddresses addresses) {
+    private ConfigFile(Path file, Format format, ConfigTokens tokens, Mistakes mistakes, ConsulAddresses addresses) {
         this.file = file;
         this.format = format;
-        this.parser = parser;
+        this.tokens = tokens;
         this.mistakes = mistakes;
         this.addresses = addresses;
     }
@@ -69,10 +64,7 @@ final class ConfigFile {
         try {
             if (Files.size(file) <= MAX_BYTES) {
                 String text = UnicodeText.decode(Files.readAllBytes(file));
-                JsonFactory factory = format == Format.YAML ? new YAMLFactory() : new JsonFactory();
-                try (JsonParser parser = factory.createParser(format == Format.HCL ? Hcl.toJson(text) : text)) {
-                    return new ConfigFile(file, format, parser, mistakes, addresses).settings();
-                }
+                return new ConfigFile(file, format, tokens(format, text), mistakes, addresses).settings();
             }
             cause = "it has more than " + MAX_BYTES + " bytes";
         } catch (Hcl.SyntaxException e) {
@@ -90,12 +82,20 @@ final class ConfigFile {
         return List.of();
     }
 
-    private Collection<RawValue> settings() throws IOException {
+    private static ConfigTokens tokens(Format format, String text) throws Hcl.SyntaxException {
+        if (format == Format.YAML) {
+            return new YamlTokens(text);
+        }
+        String json = format == Format.HCL ? Hcl.toJson(text) : text;
+        return new ConfigTokens.Json(new JsonFactory().createParser(ObjectReadContext.empty(), json));
+    }
+
+    private Collection<RawValue> settings() {
         try {
-            JsonToken first = parser.nextToken();
+            JsonToken first = tokens.next();
             if (first == JsonToken.START_OBJECT) {
                 readObject();
-                if (parser.nextToken() != null) {
+                if (tokens.next() != null) {
                     mistakes.add(wrong("there is more text after the end of the object"));
                 }
             } else if (first != null || format != Format.YAML) {
@@ -103,27 +103,28 @@ final class ConfigFile {
                 mistakes.add(wrong("the file must hold "
                         + (format == Format.YAML ? YAML_OBJECT : "an object, { \"key\": value, ... }")));
             }
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             mistakes.add(malformed(e));
         }
         return Stream.concat(values.values().stream(), added.stream()).toList();
     }
 
     /** Reads up to the end of the object that has just begun. */
-    private void readObject() throws IOException {
-        JsonStreamContext object = parser.getParsingContext();
-        while (parser.nextToken() != JsonToken.END_OBJECT) {
-            key = group + parser.currentName();
-            int line = parser.currentTokenLocation().getLineNr();
+    private void readObject() {
+        int object = tokens.depth();
+        while (tokens.next() != JsonToken.END_OBJECT) {
+            key = group + tokens.text();
+            int line = tokens.line();
             Setting setting = Setting.find(key);
             ConsulKey consul = setting == null ? ConsulKey.find(key) : null;
-            JsonToken token = parser.nextToken();
+            tokens.next();
+            JsonToken token = tokens.current();
             if (setting == Setting.BOOTSTRAP
-                    && (token.isBoolean() || parser.getText().matches("(?i)true|false|0|1"))) {
+                    && (token.isBoolean() || tokens.text().matches("(?i)true|false|0|1"))) {
                 addresses.want();
                 mistakes.warn(at(
                                 line,
-                                "'" + parser.getText()
+                                "'" + tokens.text()
                                         + "' counts as Consul's setting, which does not change how this agent bootstraps,"
                                         + " but turns on Consul's API and DNS, by default on loopback. Write auto, majority, never or always")
                         .getMessage());
@@ -145,15 +146,15 @@ final class ConfigFile {
         }
     }
 
-    private void readSetting(Setting setting, int line) throws IOException {
+    private void readSetting(Setting setting, int line) {
         try {
-            readValue(setting, parser.currentToken(), line);
+            readValue(setting, tokens.current(), line);
         } catch (ConfigException e) {
             mistakes.add(setting, e);
         }
     }
 
-    private void readConsulKey(ConsulKey consul, int line) throws IOException {
+    private void readConsulKey(ConsulKey consul, int line) {
         addresses.want();
         Setting setting = consul.setting();
         if (setting == null) {
@@ -167,22 +168,22 @@ final class ConfigFile {
             readSetting(setting, line);
         } else if (consul.use() == ConsulKey.Use.TUNING) {
             readTuning(setting, line);
-        } else if (parser.currentToken() != JsonToken.VALUE_NULL) {
+        } else if (tokens.current() != JsonToken.VALUE_NULL) {
             boolean port = consul.use() == ConsulKey.Use.PORT;
-            if (consul.use() == ConsulKey.Use.TLS && !parser.currentToken().isScalarValue()) {
+            if (consul.use() == ConsulKey.Use.TLS && !tokens.current().isScalarValue()) {
                 mistakes.add(wrong("expected: a text in quotes, true or false"));
             } else if (consul.use() != ConsulKey.Use.TLS
                     && !isText()
-                    && !(port && parser.currentToken().isNumeric())) {
+                    && !(port && tokens.current().isNumeric())) {
                 mistakes.add(wrong(port ? "expected: a port, or -1 for none" : "expected: an address, in quotes"));
-            } else if (!parser.getText().isEmpty()) {
-                addresses.take(new RawValue(setting, key, place(line), List.of(parser.getText()), Map.of(), null));
+            } else if (!tokens.text().isEmpty()) {
+                addresses.take(new RawValue(setting, key, place(line), List.of(tokens.text()), Map.of(), null));
             }
         }
     }
 
-    private void readTuning(Setting setting, int line) throws IOException {
-        JsonToken token = parser.currentToken();
+    private void readTuning(Setting setting, int line) {
+        JsonToken token = tokens.current();
         boolean isSwitch = setting.kind() == Kind.SWITCH;
         boolean usable = isSwitch
                 ? token.isBoolean()
@@ -197,18 +198,18 @@ final class ConfigFile {
     }
 
     /** Reads a value, and returns whether it asks for anything. False, empty, 0, -1 and {@code enabled: false} do not. */
-    private boolean turnsOn() throws IOException {
-        JsonToken token = parser.currentToken();
+    private boolean turnsOn() {
+        JsonToken token = tokens.current();
         if (!token.isStructStart()) {
             return token != JsonToken.VALUE_NULL
                     && token != JsonToken.VALUE_FALSE
-                    && !parser.getText().matches("|0|-1");
+                    && !tokens.text().matches("|0|-1");
         }
         boolean on = false;
         boolean disabled = false;
-        while (!parser.nextToken().isStructEnd()) {
-            if (parser.currentToken() != JsonToken.FIELD_NAME) {
-                disabled |= parser.currentToken() == JsonToken.VALUE_FALSE && "enabled".equals(parser.currentName());
+        for (tokens.next(); !tokens.current().isStructEnd(); tokens.next()) {
+            if (tokens.current() != JsonToken.PROPERTY_NAME) {
+                disabled |= tokens.current() == JsonToken.VALUE_FALSE && "enabled".equals(tokens.key());
                 on |= turnsOn();
             }
         }
@@ -216,25 +217,24 @@ final class ConfigFile {
     }
 
     /** Skips what is left of a value that is wrong. */
-    @SuppressWarnings("ReferenceEquality")
-    private void skipTo(JsonStreamContext outer) throws IOException {
-        while (parser.getParsingContext() != outer) {
-            parser.nextToken();
+    private void skipTo(int depth) {
+        while (tokens.depth() > depth) {
+            tokens.next();
         }
     }
 
-    private void readDefinitions(Setting setting) throws IOException, ConfigException {
-        if (parser.currentToken() == JsonToken.START_OBJECT) {
-            added.add(new DefinitionParser(file, parser, setting, mistakes).read());
+    private void readDefinitions(Setting setting) throws ConfigException {
+        if (tokens.current() == JsonToken.START_OBJECT) {
+            added.add(new DefinitionParser(file, tokens, setting, mistakes).read());
             return;
         }
-        JsonStreamContext list = parser.getParsingContext();
-        for (int count = 0; parser.nextToken() != JsonToken.END_ARRAY; count++) {
+        int list = tokens.depth();
+        for (int count = 0; tokens.next() != JsonToken.END_ARRAY; count++) {
             if (count == Services.MAX_CHECKS) {
                 throw wrong(DefinitionMerger.LIMITS);
             }
             try {
-                added.add(new DefinitionParser(file, parser, setting, mistakes).read());
+                added.add(new DefinitionParser(file, tokens, setting, mistakes).read());
             } catch (ConfigException e) {
                 mistakes.add(setting, e);
                 skipTo(list);
@@ -256,7 +256,7 @@ final class ConfigFile {
         return meant.isEmpty() ? "" : "; is '" + meant + "' meant?";
     }
 
-    private void readValue(Setting setting, JsonToken token, int line) throws IOException, ConfigException {
+    private void readValue(Setting setting, JsonToken token, int line) throws ConfigException {
         if (token == JsonToken.VALUE_NULL) {
             if (setting.row().protects) {
                 added.add(new RawValue(setting, key, place(line), List.of(""), Map.of(), null));
@@ -281,13 +281,13 @@ final class ConfigFile {
         List<String> texts = new ArrayList<>();
         Map<String, String> pairs = new LinkedHashMap<>();
         if (token == JsonToken.START_ARRAY) {
-            while (parser.nextToken() != JsonToken.END_ARRAY) {
+            while (tokens.next() != JsonToken.END_ARRAY) {
                 texts.add(element());
             }
         } else if (token == JsonToken.START_OBJECT) {
-            while (parser.nextToken() != JsonToken.END_OBJECT) {
-                String name = parser.currentName();
-                parser.nextToken();
+            while (tokens.next() != JsonToken.END_OBJECT) {
+                String name = tokens.text();
+                tokens.next();
                 pairs.put(name, element());
             }
         } else {
@@ -310,38 +310,31 @@ final class ConfigFile {
     }
 
     /** Returns a value in its plain spelling: YAML has {@code yes} and {@code On} for true, and {@code 0x10} for 16. */
-    private String scalar(Kind kind) throws IOException {
+    private String scalar(Kind kind) {
         return switch (kind) {
-            case SWITCH -> String.valueOf(parser.currentToken() == JsonToken.VALUE_TRUE);
-            case NUMBER -> number(parser).toString();
-            default -> parser.getText();
+            case SWITCH -> String.valueOf(tokens.current() == JsonToken.VALUE_TRUE);
+            case NUMBER -> tokens.number().toString();
+            default -> tokens.text();
         };
     }
 
-    /** Returns the number at the parser. Leading zeros do not make it octal, as they did before YAML 1.2. */
-    static Number number(JsonParser parser) throws IOException {
-        return parser.getText().matches("[-+]?0\\d{1,17}") ? Long.valueOf(parser.getText()) : parser.getNumberValue();
-    }
-
     /** Returns whether the value is a text. YAML reads {@code off} and {@code no} as false, but here they count as texts. */
-    private boolean isText() throws IOException {
-        JsonToken token = parser.currentToken();
+    private boolean isText() {
+        JsonToken token = tokens.current();
         return token == JsonToken.VALUE_STRING
-                || (token.isBoolean()
-                        && format == Format.YAML
-                        && !parser.getText().matches("(?i)true|false"));
+                || (token.isBoolean() && format == Format.YAML && !tokens.text().matches("(?i)true|false"));
     }
 
-    private String element() throws IOException, ConfigException {
+    private String element() throws ConfigException {
         refuseAlias();
         if (!isText()) {
             throw wrong("expected in it: " + Kind.TEXT.text() + hint(Kind.TEXT));
         }
-        return parser.getText();
+        return tokens.text();
     }
 
-    private void refuseAlias() throws IOException, ConfigException {
-        if (parser instanceof YAMLParser yaml && yaml.isCurrentAlias()) {
+    private void refuseAlias() throws ConfigException {
+        if (tokens.isAlias()) {
             throw wrong(NO_ALIAS);
         }
     }
@@ -372,7 +365,7 @@ final class ConfigFile {
     }
 
     private ConfigException wrong(String rule) {
-        return at(parser.currentTokenLocation().getLineNr(), rule);
+        return at(tokens.line(), rule);
     }
 
     private ConfigException at(int line, String rule) {
@@ -383,12 +376,13 @@ final class ConfigFile {
         return file + ", line " + line;
     }
 
-    private ConfigException malformed(JsonProcessingException e) throws IOException {
+    private ConfigException malformed(JacksonException e) {
         // The JSON parser reads a value together with its key, so it may be one key ahead of this object.
-        String name = parser.currentName();
+        String name = tokens.key();
         key = name == null ? key : group + name;
         Setting setting = Setting.find(key);
-        String why = setting != null && setting.row().secret ? "" : ": " + cause(e);
+        String cause = format == Format.YAML ? e.getOriginalMessage() : JsonAdvice.with(e);
+        String why = setting != null && setting.row().secret ? "" : ": " + cause;
         int line = Math.max(1, e.getLocation() == null ? 1 : e.getLocation().getLineNr());
         return at(
                 line,
@@ -396,17 +390,5 @@ final class ConfigFile {
                         + (Format.of(file) == null && key.isEmpty()
                                 ? ". For another format, end the name in " + Format.ENDINGS
                                 : ""));
-    }
-
-    /** Returns the parser's complaint in one line. */
-    private static String cause(JsonProcessingException e) {
-        if (e.getCause() instanceof MarkedYAMLException yaml) {
-            // Its message has the problem on the second line, or on the fifth.
-            Mark begun = yaml.getContextMark();
-            String context = yaml.getContext() == null ? "" : yaml.getContext();
-            String from = context.isEmpty() || begun == null ? "" : " that begins on line " + (begun.getLine() + 1);
-            return context + from + (context.isEmpty() ? "" : ": ") + yaml.getProblem();
-        }
-        return JsonAdvice.with(String.valueOf(e.getOriginalMessage()));
     }
 }

@@ -1,22 +1,19 @@
 package dev.hearsay.agent.config;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
 import dev.hearsay.agent.service.CheckDefinition;
 import dev.hearsay.agent.service.DefinitionException;
 import dev.hearsay.agent.service.ServiceDefinitions;
 import dev.hearsay.api.service.Registration;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads one service or check from a configuration file. It remembers each field's line, for the message about a mistake. Used once. */
 final class DefinitionParser {
@@ -27,23 +24,23 @@ final class DefinitionParser {
             Pattern.compile("(?i)(^|\\.)((meta|header|tags|args)[.\\[]|(name|notes|body|(service_?|check_?)?id)$)");
 
     private final Path file;
-    private final JsonParser parser;
+    private final ConfigTokens tokens;
     private final Setting setting;
     private final Mistakes mistakes;
     private final Map<String, Integer> lines = new HashMap<>();
     private final int firstLine;
 
-    /** The parser is at the first token of the definition. */
-    DefinitionParser(Path file, JsonParser parser, Setting setting, Mistakes mistakes) {
+    /** The current token is the first of the definition. */
+    DefinitionParser(Path file, ConfigTokens tokens, Setting setting, Mistakes mistakes) {
         this.file = file;
-        this.parser = parser;
+        this.tokens = tokens;
         this.setting = setting;
         this.mistakes = mistakes;
-        this.firstLine = line();
+        this.firstLine = tokens.line();
     }
 
-    /** Returns a value whose text is the id. After a mistake the parser may be inside the definition. */
-    RawValue read() throws IOException, ConfigException {
+    /** Returns a value whose text is the id. After a mistake the current token may be inside the definition. */
+    RawValue read() throws ConfigException {
         JsonNode tree = tree("", 0);
         try {
             if (setting == Setting.SERVICE || setting == Setting.SERVICES) {
@@ -66,73 +63,71 @@ final class DefinitionParser {
     }
 
     /** Paths are those of {@link DefinitionException#field}. */
-    private JsonNode tree(String path, int depth) throws IOException, ConfigException {
-        lines.putIfAbsent(path, line());
-        if (parser instanceof YAMLParser yaml && yaml.isCurrentAlias()) {
+    private JsonNode tree(String path, int depth) throws ConfigException {
+        lines.putIfAbsent(path, tokens.line());
+        if (tokens.isAlias()) {
             throw mistake(path, ConfigFile.NO_ALIAS);
         }
         if (depth > MAX_DEPTH) {
             throw mistake(path, "it is nested deeper than " + MAX_DEPTH);
         }
         JsonNodeFactory nodes = JsonNodeFactory.instance;
-        return switch (parser.currentToken()) {
+        return switch (tokens.current()) {
             case START_OBJECT -> object(path, depth);
             case START_ARRAY -> {
                 ArrayNode list = nodes.arrayNode();
-                while (parser.nextToken() != JsonToken.END_ARRAY) {
+                while (tokens.next() != JsonToken.END_ARRAY) {
                     list.add(tree(path + "[" + list.size() + "]", depth + 1));
                 }
                 yield list;
             }
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT ->
-                nodes.numberNode(ConfigFile.number(parser).doubleValue());
+                nodes.numberNode(tokens.number().doubleValue());
             case VALUE_TRUE, VALUE_FALSE ->
-                isWord(path) ? nodes.textNode(parser.getText()) : nodes.booleanNode(parser.getBooleanValue());
+                isWord(path)
+                        ? nodes.stringNode(tokens.text())
+                        : nodes.booleanNode(tokens.current() == JsonToken.VALUE_TRUE);
             case VALUE_NULL -> nodes.nullNode();
-            default -> nodes.textNode(parser.getText());
+            default -> nodes.stringNode(tokens.text());
         };
     }
 
     /** To YAML, {@code NO} and {@code on} are booleans. Where a text must be, they are texts. */
-    private boolean isWord(String path) throws IOException {
-        return !parser.getText().matches("(?i)true|false")
+    private boolean isWord(String path) {
+        return !tokens.text().matches("(?i)true|false")
                 && TEXT_FIELD.matcher(path).find();
     }
 
-    private JsonNode object(String path, int depth) throws IOException, ConfigException {
+    private JsonNode object(String path, int depth) throws ConfigException {
         ObjectNode object = JsonNodeFactory.instance.objectNode();
-        while (parser.nextToken() != JsonToken.END_OBJECT) {
-            String name = parser.currentName();
+        while (tokens.next() != JsonToken.END_OBJECT) {
+            String name = tokens.text();
             if (path.isEmpty() && Format.of(file) == Format.HCL && name.matches("(?i)checks?")) {
                 addChecks(object, depth);
                 continue;
             }
             String inner = path.isEmpty() ? name : path + "." + name;
-            lines.put(inner, line());
+            lines.put(inner, tokens.line());
             if (object.has(name)) {
                 throw mistake(inner, "it is given twice: remove one, or write a list");
             }
-            parser.nextToken();
+            tokens.next();
             object.set(name, tree(inner, depth + 1));
         }
         return object;
     }
 
     /** In HCL, a service has a block for each check. They become the list {@code checks}. */
-    private void addChecks(ObjectNode service, int depth) throws IOException, ConfigException {
+    private void addChecks(ObjectNode service, int depth) throws ConfigException {
         ArrayNode checks = service.withArrayProperty("checks");
-        lines.putIfAbsent("checks", line());
-        if (parser.nextToken() != JsonToken.START_ARRAY) {
+        lines.putIfAbsent("checks", tokens.line());
+        if (tokens.next() != JsonToken.START_ARRAY) {
             checks.add(tree("checks[" + checks.size() + "]", depth + 1));
             return;
         }
-        while (parser.nextToken() != JsonToken.END_ARRAY) {
+        while (tokens.next() != JsonToken.END_ARRAY) {
             checks.add(tree("checks[" + checks.size() + "]", depth + 1));
         }
-    }
-
-    private int line() {
-        return parser.currentTokenLocation().getLineNr();
     }
 
     private ConfigException mistake(String field, String rule) {

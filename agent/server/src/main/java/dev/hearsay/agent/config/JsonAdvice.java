@@ -1,7 +1,12 @@
 package dev.hearsay.agent.config;
 
+import dev.hearsay.agent.lean.JsonErrors;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.io.ContentReference;
 
 /** Adds advice to Jackson's syntax errors, which name only the unexpected token. */
 final class JsonAdvice {
@@ -13,8 +18,13 @@ final class JsonAdvice {
     private JsonAdvice() {}
 
     /** Returns the complaint in one line, with advice if the mistake is a common one. */
-    static String with(String complaint) {
-        String line = complaint.lines().findFirst().orElse("").replaceFirst(PARSER_OPTION, "");
+    static String with(JacksonException e) {
+        String line = JsonErrors.cause(e).lines().findFirst().orElse("").replaceFirst(PARSER_OPTION, "");
+        if (e.processor() instanceof JsonParser parser) {
+            // Jackson's description of the unclosed bracket has no line.
+            TokenStreamLocation open = parser.streamReadContext().startLocation(ContentReference.unknown());
+            line = line.replaceFirst("\\[Source: .*]", "line " + open.getLineNr() + ", column " + open.getColumnNr());
+        }
         Matcher unexpected = UNEXPECTED.matcher(line);
         String advice = unexpected.find() ? about(unexpected.group(1)) : "";
         if (line.startsWith("Unrecognized token")) {

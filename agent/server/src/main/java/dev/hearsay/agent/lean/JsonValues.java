@@ -1,23 +1,22 @@
 package dev.hearsay.agent.lean;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Converts between JSON and maps, lists, strings, numbers and booleans. It uses only Jackson's parser and generator: an
@@ -31,7 +30,6 @@ public final class JsonValues {
 
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
             .streamReadConstraints(
                     StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
             .build();
@@ -44,32 +42,29 @@ public final class JsonValues {
      * @throws IllegalArgumentException if the bytes are anything else; the message has the place and the cause
      */
     public static Object read(byte[] json) {
-        try (JsonParser parser = FACTORY.createParser(json)) {
+        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), json)) {
             if (parser.nextToken() == null) {
                 throw new IllegalArgumentException("it is empty");
             }
             Object value = value(parser);
             if (parser.nextToken() != null) {
-                throw new IllegalArgumentException(place(parser.currentTokenLocation()) + "more follows its end");
+                throw new IllegalArgumentException(
+                        JsonErrors.place(parser.currentTokenLocation()) + "more follows its end");
             }
             return value;
-        } catch (JsonProcessingException e) {
-            String cause = e.getOriginalMessage().replaceFirst("(?s) ?\\((for|start marker).*", "");
-            throw new IllegalArgumentException(place(e.getLocation()) + cause, e);
-        } catch (IOException e) {
+        } catch (JacksonIOException e) {
             throw new IllegalArgumentException("it is not Unicode text", e);
+        } catch (JacksonException e) {
+            String cause = JsonErrors.cause(e).replaceFirst("(?s) ?\\((for|start marker).*", "");
+            throw new IllegalArgumentException(JsonErrors.place(e.getLocation()) + cause, e);
         }
     }
 
-    private static String place(@Nullable JsonLocation at) {
-        return at == null ? "" : "line " + at.getLineNr() + ", column " + at.getColumnNr() + ": ";
-    }
-
-    private static Object value(JsonParser parser) throws IOException {
+    private static Object value(JsonParser parser) {
         return switch (parser.currentToken()) {
             case START_OBJECT -> {
                 Map<String, Object> map = new LinkedHashMap<>();
-                for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                for (String name = parser.nextName(); name != null; name = parser.nextName()) {
                     parser.nextToken();
                     map.put(name, value(parser));
                 }
@@ -82,7 +77,7 @@ public final class JsonValues {
                 }
                 yield list;
             }
-            case VALUE_STRING -> parser.getText();
+            case VALUE_STRING -> parser.getString();
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> parser.getNumberValueExact();
             case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
             default -> NULL;
@@ -92,21 +87,20 @@ public final class JsonValues {
     /** Returns a value as one line of JSON in UTF-8. */
     public static byte[] write(Object value) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator json = FACTORY.createGenerator(bytes)) {
+        try (JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), bytes)) {
             write(value, json);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         return bytes.toByteArray();
     }
 
     /** Writes what is no map, collection, number or boolean as its text. */
     @SuppressWarnings("ReferenceEquality")
-    static void write(@Nullable Object value, JsonGenerator json) throws IOException {
+    static void write(@Nullable Object value, JsonGenerator json) {
+        // No pattern switch: the first one in a process loads 150 classes, which a short command would notice.
         if (value instanceof Map<?, ?> map) {
             json.writeStartObject();
             for (Map.Entry<?, ?> entry : map.entrySet()) {
-                json.writeFieldName(entry.getKey().toString());
+                json.writeName(entry.getKey().toString());
                 write(entry.getValue(), json);
             }
             json.writeEndObject();
@@ -118,8 +112,12 @@ public final class JsonValues {
             json.writeEndArray();
         } else if (value == null || value == NULL) {
             json.writeNull();
+        } else if (value instanceof Double number) {
+            json.writeNumber(number);
+        } else if (value instanceof Number || value instanceof Boolean) {
+            json.writeRawValue(value.toString());
         } else {
-            json.writeObject(value instanceof Number || value instanceof Boolean ? value : value.toString());
+            json.writeString(value.toString());
         }
     }
 

@@ -3,10 +3,7 @@ package dev.hearsay.agent.rpc;
 import static dev.hearsay.agent.rpc.RpcActions.await;
 import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hearsay.agent.lean.JsonErrors;
 import dev.hearsay.agent.remote.MappedList;
 import dev.hearsay.agent.service.CheckDefinition;
 import dev.hearsay.agent.service.ServiceDefinitions;
@@ -18,6 +15,9 @@ import dev.hearsay.api.service.Services;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The RPC commands about services.
@@ -105,14 +105,11 @@ final class RpcServices {
 
     /** A class of its own, so that look-ups do not load Jackson. */
     private static final class Json {
-        private static final ObjectMapper MAPPER =
-                new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-
         static JsonNode definition(RpcMap body) throws RpcException {
             try {
-                return MAPPER.readTree(body.text("Definition"));
-            } catch (JsonProcessingException e) {
-                throw new RpcException("Definition is not well-formed JSON: " + e.getOriginalMessage());
+                return JsonMapper.shared().readTree(body.text("Definition"));
+            } catch (JacksonException e) {
+                throw new RpcException("Definition is not well-formed JSON: " + JsonErrors.cause(e));
             }
         }
     }

@@ -1,13 +1,13 @@
 package dev.hearsay.agent.service;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.CheckTarget;
 import dev.hearsay.api.service.Registration;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.node.text.HostPort;
 import java.time.Duration;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes services and checks in the form that {@link ServiceDefinitions} reads. */
 public final class DefinitionJson {

@@ -1,7 +1,5 @@
 package dev.hearsay.agent.service;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.hearsay.node.text.Durations;
 import dev.hearsay.node.text.NearestWord;
 import java.time.Duration;
@@ -17,6 +15,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * The fields of one object in a definition. Names match without regard to letter case and underscores. As in Go, a missing or null field
@@ -113,7 +113,12 @@ final class Fields {
                     .map(Map.Entry::getValue)
                     .anyMatch(inner -> inner.isObject() || isSet(inner));
         }
-        return value.isTextual() ? !value.asText().isEmpty() : !value.isEmpty() || value.asDouble() != 0;
+        return switch (value.getNodeType()) {
+            case STRING -> !value.asString().isEmpty();
+            case NUMBER -> value.numberValue().doubleValue() != 0;
+            case BOOLEAN -> value.asBoolean();
+            default -> !value.isEmpty();
+        };
     }
 
     /** Returns whichever of a field's two names is in use. */
@@ -132,10 +137,10 @@ final class Fields {
         if (value.isMissingNode() || value.isNull()) {
             return "";
         }
-        if (!value.isTextual()) {
+        if (!value.isString()) {
             throw new DefinitionException(path, "expected a text, in quotes");
         }
-        return value.asText();
+        return value.asString();
     }
 
     int number(String name, int missing) {
@@ -143,8 +148,8 @@ final class Fields {
         if (value.isMissingNode()) {
             return missing;
         }
-        if (value.isTextual() && value.asText().strip().matches("0|[1-9][0-9]{0,8}")) {
-            return Integer.parseInt(value.asText().strip());
+        if (value.isString() && value.asString().strip().matches("0|[1-9][0-9]{0,8}")) {
+            return Integer.parseInt(value.asString().strip());
         }
         if (!value.canConvertToExactIntegral()) {
             throw mistake(name, "expected a whole number");
@@ -169,10 +174,10 @@ final class Fields {
             return Duration.ZERO;
         }
         // Go's clients send nanoseconds. A person who writes 10 means something else.
-        if (!strict && value.canConvertToLong()) {
-            return Duration.ofNanos(value.longValue());
+        if (!strict && value.isNumber() && value.asLongOpt().isPresent()) {
+            return Duration.ofNanos(value.asLong());
         }
-        String text = value.asText().strip();
+        String text = value.asString("").strip();
         return Durations.isZero(text) ? Duration.ZERO : at(name, () -> Durations.parse(text));
     }
 

@@ -1,9 +1,5 @@
 package dev.hearsay.agent.service;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hearsay.agent.state.Journal;
 import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.HealthStatus;
@@ -24,6 +20,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What clients have told the agent, kept in a {@link Journal} for its next start. The keys are {@code service/ID} for an {@link Entry} and
@@ -101,13 +101,13 @@ final class SavedServices implements AutoCloseable {
             Service service = value.has("service") ? service(value.get("service")) : null;
             entries.put(
                     key.substring(SERVICE.length()),
-                    new Entry(service, checks, value.path("maintenance").textValue()));
+                    new Entry(service, checks, value.path("maintenance").stringValue(null)));
         } else if (key.startsWith(REPORT)) {
-            HealthStatus status = HealthStatus.of(value.path("status").asText());
-            Instant at = Instant.ofEpochMilli(value.path("at").asLong());
+            HealthStatus status = HealthStatus.of(value.path("status").asString(""));
+            Instant at = Instant.ofEpochMilli(value.path("at").asLong(0));
             reports.put(
                     key.substring(REPORT.length()),
-                    new Report(status, value.path("output").asText(), at));
+                    new Report(status, value.path("output").asString(""), at));
         }
     }
 
@@ -125,7 +125,7 @@ final class SavedServices implements AutoCloseable {
         return ServiceDefinitions.LENIENT
                 .service(rest)
                 .service()
-                .withAddress(saved.path("address").asText());
+                .withAddress(saved.path("address").asString(""));
     }
 
     List<String> serviceIds() {

@@ -1,6 +1,5 @@
 package dev.hearsay.agent.service;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.Registration;
 import dev.hearsay.api.service.Service;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reads services and checks in Consul's form. Fields are in CamelCase, as in its HTTP API, or in snake_case, as in its files. A field that

@@ -1,13 +1,11 @@
 package dev.hearsay.agent.state;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.hearsay.agent.lean.JsonValues;
 import dev.hearsay.node.file.FileLocks;
 import java.io.ByteArrayOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +20,10 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * JSON values by key in a file that only this user may read. The first line names format and version. Each further line is one change,
@@ -32,9 +34,9 @@ public final class Journal implements AutoCloseable {
     /** Spares a small file frequent rewrites. */
     private static final int SLACK_BYTES = 64 * 1024;
 
+    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
 
-    private final ObjectMapper json = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private final Path file;
     private final String format;
     private final int version;
@@ -76,15 +78,18 @@ public final class Journal implements AutoCloseable {
         // What follows the last line feed was never acknowledged.
         for (int i = 1; i < text.size() - 1; i++) {
             JsonNode line = parse(text.get(i));
-            if (line.path("key").isTextual() && line.has("value")) {
-                remember(line.get("key").asText(), line.get("value").isNull() ? null : bytes(line));
+            if (line.path("key").isString() && line.has("value")) {
+                remember(line.get("key").asString(), line.get("value").isNull() ? null : bytes(text.get(i)));
             } else if (!text.get(i).isBlank()) {
                 damage.add("line " + (i + 1));
             }
         }
         for (String key : List.copyOf(lines.keySet())) {
             try {
-                reader.accept(key, json.readTree(lines.get(key)).get("value"));
+                reader.accept(
+                        key,
+                        parse(new String(lines.get(key), StandardCharsets.UTF_8))
+                                .get("value"));
             } catch (IllegalArgumentException e) {
                 damage.add(key + ", " + e.getMessage());
                 remember(key, null);
@@ -101,19 +106,36 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    private JsonNode parse(String line) {
+    /** Uses no mapper, which would add a third of a second to each start of the agent. */
+    private static JsonNode parse(String line) {
         try {
-            return json.readTree(line.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
+            return tree(JsonValues.read(line.getBytes(StandardCharsets.UTF_8)));
+        } catch (IllegalArgumentException e) {
             return MissingNode.getInstance();
         }
     }
 
+    private static JsonNode tree(Object value) {
+        return switch (value) {
+            case Map<?, ?> fields -> {
+                ObjectNode object = NODES.objectNode();
+                fields.forEach((name, field) -> object.set(name.toString(), tree(field)));
+                yield object;
+            }
+            case List<?> items ->
+                NODES.arrayNode().addAll(items.stream().map(Journal::tree).toList());
+            case String text -> NODES.stringNode(text);
+            case Number number -> NODES.numberNode(new BigDecimal(number.toString()));
+            case Boolean flag -> NODES.booleanNode(flag);
+            default -> NODES.nullNode();
+        };
+    }
+
     private void checkHeader(JsonNode header) throws IOException {
-        if (!header.path("format").asText().equals(format)) {
+        if (!header.path("format").asString("").equals(format)) {
             throw new IOException("it is not a " + format + " file. Move it away, or name another");
         }
-        if (header.path("version").asInt() > version) {
+        if (header.path("version").asDouble(0) > version) {
             throw new IOException(
                     "it has version " + header.get("version") + ", from a newer release. Upgrade, or move it away");
         }
@@ -121,7 +143,7 @@ public final class Journal implements AutoCloseable {
 
     /** Sets a value, or deletes it if it is null. {@link #flush} writes it. */
     public void put(String key, @Nullable JsonNode value) {
-        byte[] line = bytes(json.createObjectNode().put("key", key).set("value", value));
+        byte[] line = bytes(NODES.objectNode().put("key", key).set("value", value));
         byte[] live = value == null ? null : line;
         if (!Arrays.equals(live, lines.get(key))) {
             remember(key, live);
@@ -169,7 +191,7 @@ public final class Journal implements AutoCloseable {
     private void rewrite() throws IOException {
         claim();
         ByteArrayOutputStream all = new ByteArrayOutputStream();
-        all.writeBytes(bytes(json.createObjectNode().put("format", format).put("version", version)));
+        all.writeBytes(bytes(NODES.objectNode().put("format", format).put("version", version)));
         lines.values().forEach(all::writeBytes);
         new ReplacedFile(file).replace(all.toByteArray());
     }
@@ -200,7 +222,7 @@ public final class Journal implements AutoCloseable {
         return file.resolveSibling(file.getFileName() + suffix);
     }
 
-    private static byte[] bytes(JsonNode line) {
+    private static byte[] bytes(Object line) {
         return (line + "\n").getBytes(StandardCharsets.UTF_8);
     }
 

@@ -1,7 +1,5 @@
 package dev.hearsay.agent.state;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.hearsay.api.KeyringStore;
 import dev.hearsay.wire.GossipKey;
 import dev.hearsay.wire.Keyring;
@@ -11,6 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /** Serf's keyring file: a JSON list of keys in Base64, the primary one first. No error repeats a key. */
 public final class KeyringFile implements KeyringStore {
@@ -52,7 +52,7 @@ public final class KeyringFile implements KeyringStore {
                 throw new IOException("it must be a JSON list of at most " + Keyring.MAX_KEYS + " texts");
             }
             try {
-                keys.add(GossipKey.parse(parser.getText()));
+                keys.add(GossipKey.parse(parser.getString()));
             } catch (IllegalArgumentException e) {
                 throw new IOException("key number " + (keys.size() + 1) + ": " + e.getMessage(), e);
             }

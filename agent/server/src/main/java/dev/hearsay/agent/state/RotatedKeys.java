@@ -2,8 +2,6 @@ package dev.hearsay.agent.state;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.api.KeyringStore;
 import dev.hearsay.node.file.AtomicFile;
@@ -16,6 +14,8 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /**
  * Keeps the keys of an agent whose configuration names a single key, across rotations.
@@ -58,12 +58,12 @@ public final class RotatedKeys implements KeyringStore {
     private Keyring parse(JsonParser parser) throws IOException {
         Keyring keys = null;
         parser.nextToken();
-        for (String field = parser.nextFieldName(); field != null; field = parser.nextFieldName()) {
+        for (String field = parser.nextName(); field != null; field = parser.nextName()) {
             if (field.equals("keys")) {
                 keys = KeyringFile.keyring(parser);
             } else if (field.equals("used") && parser.nextToken() == JsonToken.START_ARRAY) {
                 while (parser.nextToken() == JsonToken.VALUE_STRING) {
-                    used.add(parser.getText());
+                    used.add(parser.getString());
                 }
             } else if (!field.equals("version") || parser.nextIntValue(0) != VERSION) {
                 throw new IOException("it is another program's file, or a newer release's");

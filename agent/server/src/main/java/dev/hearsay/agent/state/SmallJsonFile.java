@@ -1,14 +1,15 @@
 package dev.hearsay.agent.state;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.hearsay.node.text.UnicodeText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.json.JsonFactory;
 
 /** Reads small JSON files. */
 final class SmallJsonFile {
@@ -32,7 +33,8 @@ final class SmallJsonFile {
             if (Files.size(file) > MAX_BYTES) {
                 throw new IOException("it has more than " + MAX_BYTES + " bytes");
             }
-            try (JsonParser parser = new JsonFactory().createParser(UnicodeText.decode(Files.readAllBytes(file)))) {
+            try (JsonParser parser = new JsonFactory()
+                    .createParser(ObjectReadContext.empty(), UnicodeText.decode(Files.readAllBytes(file)))) {
                 T content = reading.from(parser);
                 if (parser.nextToken() != null) {
                     throw new IOException("there is something behind its end, at " + place(parser.currentLocation()));
@@ -41,13 +43,14 @@ final class SmallJsonFile {
             }
         } catch (NoSuchFileException e) {
             throw new IOException("there is no such file", e);
-        } catch (JsonProcessingException e) {
-            throw new IOException("it is no JSON, at " + place(e.getLocation()), e);
+        } catch (JacksonException e) {
+            throw new IOException(
+                    "it is no JSON" + (e.getLocation() == null ? "" : ", at " + place(e.getLocation())), e);
         }
     }
 
     /** Describes a parser's position, such as "line 3 column 7". */
-    static String place(JsonLocation at) {
+    static String place(TokenStreamLocation at) {
         return "line " + at.getLineNr() + " column " + at.getColumnNr();
     }
 }

@@ -1,17 +1,16 @@
 package dev.hearsay.agent.state;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.core.util.Separators;
+import dev.hearsay.agent.lean.GoLayout;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.json.JsonFactory;
 
 /** Serf's tags file: a JSON object of texts. */
 public final class TagsFile {
@@ -36,21 +35,15 @@ public final class TagsFile {
     /** Replaces its content, in Serf's layout and with mode 0600. */
     public void save(Map<String, String> tags) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        try (JsonGenerator json = new JsonFactory().createGenerator(out).setPrettyPrinter(goLayout())) {
+        try (JsonGenerator json =
+                JsonFactory.builderWithJackson2Defaults().build().createGenerator(GoLayout.CONTEXT, out)) {
             json.writeStartObject();
             for (Map.Entry<String, String> tag : new TreeMap<>(tags).entrySet()) {
-                json.writeStringField(tag.getKey(), tag.getValue());
+                json.writeStringProperty(tag.getKey(), tag.getValue());
             }
             json.writeEndObject();
         }
         replaced.replace(out.toByteArray());
-    }
-
-    /** Go's encoder writes no blank before the colon, and nothing into an empty object. */
-    private static DefaultPrettyPrinter goLayout() {
-        return new DefaultPrettyPrinter(Separators.createDefaultInstance()
-                .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
-                .withObjectEmptySeparator(""));
     }
 
     private static Map<String, String> tags(JsonParser parser) throws IOException {
@@ -64,7 +57,7 @@ public final class TagsFile {
                 throw new IOException("the value of '" + key + "' must be a text, at "
                         + SmallJsonFile.place(parser.currentTokenLocation()));
             }
-            tags.put(key, parser.getText());
+            tags.put(key, parser.getString());
         }
         return tags;
     }

@@ -168,6 +168,20 @@ class ConfigSourceTest {
         assertTrue(read(file).wire().verifyOutgoing());
     }
 
+    @ParameterizedTest
+    @CsvSource({"+16", "016", "0x1_0", "0b10000", "!!int '16'"})
+    void allSpellingsOfANumberInYamlMeanTheSame(String number) throws Exception {
+        assertEquals(16, read(write("a.yaml", "retry_max_attempts: " + number)).number(Setting.RETRY_MAX));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"JSON,a.json", "YAML,a.yaml"})
+    void endlessNestingIsAMistake(String format, String name) throws Exception {
+        Path file = write(name, "{\"server\": " + "[".repeat(100_000));
+        String message = assertThrows(ConfigException.class, () -> read(file)).getMessage();
+        assertTrue(message.contains("it is not well-formed " + format + ": Document nesting depth"), message);
+    }
+
     @Test
     void yamlHasSeveralWaysToWriteANumberAndTextsThatLookLikeSwitches() throws Exception {
         AgentSettings read = read(write(
@@ -310,6 +324,13 @@ class ConfigSourceTest {
                 "x.yaml|tags:~  a: 1~|line 2, key 'tags': expected in it: text, in quotes",
                 "x.yaml|bind: &x \"1.2.3.4\"~node_name: *x~|line 2, key 'node_name': an alias (*name) is not understood",
                 "x.yaml|node_name: a~---~node_name: b~|there is more text after the end",
+                "x.yaml|node_name: a~[b]: c~|line 2, key 'node_name': it is not well-formed YAML: expected a key",
+                "x.yaml|node_name: a\u0001b~|line 1: it is not well-formed YAML: special characters are not allowed",
+                "x.yaml|node_name: !!binary YQ==~|line 1, key 'node_name': expected: text",
+                "x.yaml|leave_on_terminate: 'yes'~|line 1, key 'leave_on_terminate': expected: true or false",
+                "x.yaml|protocol: 1:30~|line 1, key 'protocol': expected: number",
+                "x.yaml|service:~  port: .inf~|line 2, key 'port': it is not well-formed YAML: Malformed numeric value",
+                "x.json|{~\"tags\": {~\"a\": \"b\"|close marker for Object (start marker at line 2, column 9)",
                 "x.yaml|- a~|line 1: the file must hold an object",
                 "x.json|{\"protocol\": NaN}|line 1, key 'protocol': it is not well-formed JSON: Non-standard token 'NaN'",
             })

@@ -130,11 +130,11 @@ class ConsulKeysTest {
                 () -> !site.get("kv/k").head().contains("X-Consul-LastContact: 0\r\n"));
         String head = site.get("kv/k").head();
         assertTrue(head.contains("X-Consul-KnownLeader: false"), head);
-        assertEquals("", site.get("status/leader").json().asText());
+        assertEquals("", site.get("status/leader").json().asString());
         conditions.clear(ConditionKind.CUT_OFF);
         head = site.get("kv/k").head();
         assertTrue(head.contains("X-Consul-KnownLeader: true") && head.contains("X-Consul-LastContact: 0\r\n"), head);
-        assertFalse(site.get("status/leader").json().asText().isEmpty());
+        assertFalse(site.get("status/leader").json().asString().isEmpty());
     }
 
     private long modified(String key) throws IOException {

@@ -65,6 +65,24 @@ class ConsulServerTest {
     }
 
     @Test
+    void fieldsKeepTheirOrder() throws IOException {
+        assertEquals("""
+                {"Kind":"","ID":"w2","Service":"web","Tags":["eu"],"Address":"","Meta":{"k":"v"},"Port":81,\
+                "Weights":{"Passing":1,"Warning":1},"EnableTagOverride":false,"CreateIndex":0,"ModifyIndex":0,"ContentHash":""", site.get("agent/service/w2").body().replaceFirst("\"[0-9a-f-]{36}\"}$", ""));
+    }
+
+    @Test
+    void aMalformedBodyIsRefusedButWhatFollowsABodyIsIgnored() throws IOException {
+        site.put("agent/service/register", "{'Name':'db'} and more");
+        assertEquals(
+                "Request decode failed: malformed JSON at line: 2, column: 1",
+                site.call("PUT", "agent/service/register", "{\nx").body().strip());
+        assertEquals(
+                400,
+                site.call("PUT", "agent/service/register", "[".repeat(2000)).status());
+    }
+
+    @Test
     void parametersChooseInstances() throws IOException {
         assertEquals(List.of("w2"), ids("passing"));
         assertEquals(List.of("w1", "w2"), ids("passing=false&tag=&stale&dc=dc1&node-meta=zone:a"));
@@ -149,7 +167,7 @@ class ConsulServerTest {
         List<String> ids = new ArrayList<>();
         site.get("health/service/web?" + query)
                 .json()
-                .forEach(entry -> ids.add(entry.at("/Service/ID").asText()));
+                .forEach(entry -> ids.add(entry.at("/Service/ID").asString()));
         return ids;
     }
 

@@ -3,7 +3,6 @@ package dev.hearsay.agent.consul;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.agent.consul.ConsulSite.Answer;
 import java.io.IOException;
 import java.net.Socket;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** What clients conclude from indexes. */
 class ConsulWatchesTest {
@@ -72,7 +72,7 @@ class ConsulWatchesTest {
             JsonNode fired = site.call("PUT", "event/fire/deploy", "v1").json();
             Answer list = Answer.read(held);
             assertEquals(fired, list.json().get(count - 1));
-            UUID id = UUID.fromString(fired.get("ID").asText());
+            UUID id = UUID.fromString(fired.get("ID").asString());
             assertEquals(id.getMostSignificantBits() ^ id.getLeastSignificantBits(), list.index());
             assertTrue(list.index() > index);
             index = list.index();

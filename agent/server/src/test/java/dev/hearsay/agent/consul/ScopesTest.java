@@ -242,7 +242,7 @@ public class ScopesTest {
                         site.send(site.request("/v1/agent").header("Authorization", "Bearer " + scope.text() + SUFFIX))
                                 .json()
                                 .at("/config/event_handlers/0")
-                                .asText());
+                                .asString());
             }
         }
     }

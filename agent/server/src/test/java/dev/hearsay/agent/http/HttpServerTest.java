@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.agent.FakeCluster;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.http.Site.Answer;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** What each route answers, and what it says to a wrong request. */
 @Tag("slow")
@@ -46,9 +46,9 @@ class HttpServerTest {
     void theAgentShowsItselfItsSettingsAndItsFigures() throws Exception {
         Answer answer = site.get("/v1/agent");
         assertEquals(200, answer.status());
-        assertEquals("real1", answer.json().at("/self/name").asText());
-        assertEquals("127.0.0.1:7373", answer.json().at("/config/rpc_addr").asText());
-        assertEquals("2", answer.json().at("/stats/event_time").asText());
+        assertEquals("real1", answer.json().at("/self/name").asString());
+        assertEquals("127.0.0.1:7373", answer.json().at("/config/rpc_addr").asString());
+        assertEquals("2", answer.json().at("/stats/event_time").asString());
         assertEquals("application/json", answer.header("Content-Type"));
         assertEquals("no-store", answer.header("Cache-Control"));
         assertTrue(answer.header("Date").endsWith(" GMT"), "RFC 9110, section 6.6.1");
@@ -60,8 +60,8 @@ class HttpServerTest {
         site.host.flags.put(Setting.RPC_ADDR, List.of("[::1]:7373"));
         site.host.flags.put(Setting.EVENT_HANDLER, List.of("user:deploy=a.sh", "b.sh"));
         JsonNode config = site.get("/v1/agent").json().get("config");
-        assertEquals("127.0.0.1:7946", config.get("advertise").asText());
-        assertEquals("[::1]:7373", config.get("rpc_addr").asText());
+        assertEquals("127.0.0.1:7946", config.get("advertise").asString());
+        assertEquals("[::1]:7373", config.get("rpc_addr").asString());
         assertEquals(
                 "[\"user:deploy=a.sh\",\"b.sh\"]", config.get("event_handlers").toString());
     }
@@ -114,7 +114,7 @@ class HttpServerTest {
             Answer answer = site.get("/v1/members?" + wrong[0]);
             assertEquals(400, answer.status(), wrong[0]);
             assertEquals(wrong[1], answer.error(), wrong[0]);
-            assertEquals(wrong[2], answer.json().at("/error/field").asText());
+            assertEquals(wrong[2], answer.json().at("/error/field").asString());
             assertTrue(answer.message().contains(wrong[2]), answer.message());
         }
         assertEquals("missing_field", site.get("/v1/rtt").error());
@@ -124,14 +124,14 @@ class HttpServerTest {
     void oneMemberIsFoundByItsNameHoweverStrangeThatIs() throws Exception {
         assertEquals(
                 "127.0.15.2",
-                site.get("/v1/members/real2").json().get("address").asText());
+                site.get("/v1/members/real2").json().get("address").asString());
         Answer unknown = site.get("/v1/members/nobody");
         assertEquals(404, unknown.status());
         assertEquals("no_such_member", unknown.error());
         site.cluster.add(FakeCluster.member("a/b \"c\"%é", "127.0.15.9", Status.ALIVE, Map.of()));
         Answer strange = site.get("/v1/members/a%2Fb%20%22c%22%25%C3%A9");
         assertEquals(200, strange.status());
-        assertEquals("a/b \"c\"%é", strange.json().get("name").asText());
+        assertEquals("a/b \"c\"%é", strange.json().get("name").asString());
     }
 
     @Test
@@ -140,16 +140,16 @@ class HttpServerTest {
         site.cluster.add(FakeCluster.member(evil, "127.0.15.9", Status.ALIVE, Map.of(evil, evil)));
         JsonNode found = null;
         for (JsonNode member : site.get("/v1/members").json().get("members")) {
-            found = member.get("name").asText().equals(evil) ? member : found;
+            found = member.get("name").asString().equals(evil) ? member : found;
         }
-        assertEquals(evil, found.get("tags").get(evil).asText());
+        assertEquals(evil, found.get("tags").get(evil).asString());
     }
 
     @Test
     void tagsAreReplaced() throws Exception {
         HttpRequest.Builder put =
                 Site.with(site.request("/v1/agent/tags"), "PUT", "{\"tags\":{\"b\":\"2\",\"a\":\"1\"}}");
-        assertEquals("1", site.send(put).json().at("/tags/a").asText());
+        assertEquals("1", site.send(put).json().at("/tags/a").asString());
         assertEquals(List.of("tags {a=1, b=2}"), site.cluster.done);
     }
 
@@ -157,7 +157,7 @@ class HttpServerTest {
     void aJoinTellsOfEachSeedAndFailsIfNoneAnswers() throws Exception {
         Answer joined = site.post("/v1/join", "{\"seeds\":[\"one\",\"dead\"],\"replay\":true}");
         assertEquals(1, joined.json().get("contacted").asInt());
-        assertEquals("connection refused", joined.json().at("/seeds/1/error").asText());
+        assertEquals("connection refused", joined.json().at("/seeds/1/error").asString());
         Answer failed = site.post("/v1/join", "{\"seeds\":[\"dead\"]}");
         assertEquals(502, failed.status());
         assertTrue(failed.message().contains("dead: connection refused"), failed.message());
@@ -198,7 +198,7 @@ class HttpServerTest {
                 site.post("/v1/events", "{\"name\":\"x\",\"payload_base64\":\"?\"}")
                         .json()
                         .at("/error/field")
-                        .asText());
+                        .asString());
         assertEquals(
                 "invalid_field",
                 site.post("/v1/events", "{\"name\":\"x\",\"payload\":\"a\",\"payload_base64\":\"YQ==\"}")
@@ -272,6 +272,6 @@ class HttpServerTest {
     private List<String> names(String path) throws Exception {
         Answer answer = site.get(path);
         assertEquals(200, answer.status(), answer.message());
-        return answer.json().get("members").findValuesAsText("name");
+        return answer.json().get("members").findValuesAsString("name");
     }
 }

@@ -60,7 +60,7 @@ class RefusalsTest {
             assertEquals(400, answer.status(), wrong[0]);
             assertEquals(wrong[1], answer.error(), wrong[0] + answer.message());
             assertTrue(answer.message().contains(wrong[2]), wrong[0] + answer.message());
-            assertEquals(wrong[3], answer.json().at("/error/field").asText(), wrong[0] + answer.message());
+            assertEquals(wrong[3], answer.json().at("/error/field").asString(), wrong[0] + answer.message());
             assertFalse(answer.message().matches(".*(dev.hearsay|Source|jackson).*"), answer.message());
         }
         assertEquals(

@@ -1,7 +1,5 @@
 package dev.hearsay.agent.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.agent.FakeCluster;
 import dev.hearsay.agent.http.routes.RunningAgent;
 import dev.hearsay.agent.http.server.HttpLimits;
@@ -20,6 +18,8 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A server on a free loopback port, and somebody who asks it. */
 public final class Site implements AutoCloseable {
@@ -42,11 +42,11 @@ public final class Site implements AutoCloseable {
         }
 
         public String error() {
-            return json.at("/error/code").asText();
+            return json.at("/error/code").asString();
         }
 
         public String message() {
-            return json.at("/error/message").asText();
+            return json.at("/error/message").asString();
         }
 
         public String header(String name) {

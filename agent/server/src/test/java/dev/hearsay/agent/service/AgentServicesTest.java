@@ -91,6 +91,17 @@ class AgentServicesTest {
     }
 
     @Test
+    void savedFieldsOfAnotherTypeDoNotStopTheStart() throws Exception {
+        Files.writeString(file, """
+                {"format":"hearsay-services","version":1}
+                {"key":"service/web","value":{"service":{"name":"web","address":[]}}}
+                {"key":"report/gone","value":{"status":"passing","output":{},"at":"noon"}}
+                """);
+        restart("");
+        assertEquals(List.of(new Registration(Service.of("web", 0), List.of())), services.registrations());
+    }
+
+    @Test
     void everyKindOfChangeSurvives() throws Exception {
         restart("service: {name: db}");
         services.register(WEB, TTL.withId("kept"), TTL.withId("removed")).join();

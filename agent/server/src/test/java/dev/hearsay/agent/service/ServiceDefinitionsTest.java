@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.CheckTarget;
 import dev.hearsay.api.service.HealthStatus;
@@ -21,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class ServiceDefinitionsTest {
     private static JsonNode json(String text) throws IOException {
@@ -108,6 +108,11 @@ class ServiceDefinitionsTest {
             'HealthCheck':{'TTL':'1s'}                    | HealthCheck
             'Check':{'TTL':'1s','Deregister':'1m'}        | Check.Deregister
             'Check':{'GRPC':'dns:///a:1','Interval':'1s'} | Check.GRPC
+            'Future':true                                 | Future
+            'Future':[0]                                  | Future
+            'Future':1e400                                | Future
+            'Check':{'TTL':['1s']}                        | Check.TTL
+            'Check':{'TTL':1e30}                          | Check.TTL
             'Address':'0.0.0.0'                           | Address
             'Address':'::'                                | Address
             'Address':'[::]'                              | Address

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.StringNode;
 
 class JournalTest {
     @TempDir
@@ -33,10 +33,10 @@ class JournalTest {
         Map<String, String> held = new HashMap<>();
         try (Journal journal = new Journal(file(), "test", 1)) {
             if (Files.exists(file())) {
-                journal.load((key, value) -> held.put(key, value.asText()));
+                journal.load((key, value) -> held.put(key, value.asString()));
             }
             for (int i = 0; i < pairs.length; i += 2) {
-                journal.put(pairs[i], TextNode.valueOf(pairs[i + 1]));
+                journal.put(pairs[i], StringNode.valueOf(pairs[i + 1]));
                 journal.flush(false);
             }
         }
@@ -72,7 +72,7 @@ class JournalTest {
                 for (int i = 0; i < 60; i++) {
                     String key = "key" + random.nextInt(4);
                     String value = random.nextInt(4) == 0 && i > 0 ? null : "%03000d".formatted(i);
-                    journal.put(key, TextNode.valueOf(value));
+                    journal.put(key, StringNode.valueOf(value));
                     journal.flush(true);
                     byte[] after = Files.readAllBytes(live);
                     if (i > 0 && after.length > before.length) {
@@ -100,7 +100,7 @@ class JournalTest {
             Path first = dir.resolve("first");
             long liveBytes = 0;
             for (int i = 0; i < 6000; i++) {
-                journal.put("key" + i % 1000, TextNode.valueOf("%0100d".formatted(i)));
+                journal.put("key" + i % 1000, StringNode.valueOf("%0100d".formatted(i)));
                 journal.flush(false);
                 if (i == 0) {
                     Files.createLink(first, file());
@@ -125,7 +125,13 @@ class JournalTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{\"format\":\"test\",\"version\":2}\n", "somebody's notes"})
+    @ValueSource(
+            strings = {
+                "{\"format\":\"test\",\"version\":2}\n",
+                "{\"format\":\"test\",\"version\":99999999999}\n",
+                "{\"format\":{}}\n",
+                "somebody's notes"
+            })
     void aNewerOrForeignFileIsLeftAlone(String content) throws IOException {
         Files.writeString(file(), content);
         assertThrows(IOException.class, () -> open("a", "1"));

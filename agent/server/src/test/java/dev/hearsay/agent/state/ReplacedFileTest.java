@@ -44,6 +44,13 @@ class ReplacedFileTest {
     }
 
     @Test
+    void aTagsFileEscapesSurrogates() throws Exception {
+        Path file = folder.resolve("tags");
+        new TagsFile(file).save(Map.of("role", "é/😀"));
+        assertEquals("{\n  \"role\": \"é/\\uD83D\\uDE00\"\n}", Files.readString(file));
+    }
+
+    @Test
     void aLinkMayLeadToAFileThatDoesNotExistYet() throws Exception {
         Path link = Files.createSymbolicLink(folder.resolve("keys"), Path.of("later"));
         new KeyringFile(link).save(new Keyring(List.of(GossipKey.parse(KEY))));

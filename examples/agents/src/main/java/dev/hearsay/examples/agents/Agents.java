@@ -1,6 +1,5 @@
 package dev.hearsay.examples.agents;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Three scripted assistants, each with its own {@code hearsay mcp}, build a shop. One is killed in the middle of a task. */
 public final class Agents {
@@ -107,7 +107,7 @@ public final class Agents {
             List<String> after = step.after.stream().map(ids::get).toList();
             JsonNode added = client.call("task_add", Map.of("title", step.title, "after", after))
                     .orElseThrow();
-            ids.add(added.get("task").asText());
+            ids.add(added.get("task").asString());
         }
     }
 
@@ -119,7 +119,7 @@ public final class Agents {
                 client.awaitNews();
                 continue;
             }
-            String title = task.get().get("untrusted_title").asText();
+            String title = task.get().get("untrusted_title").asString();
             String path = PLAN.stream()
                     .filter(step -> step.title.equals(title))
                     .findFirst()

@@ -1,17 +1,17 @@
 package dev.hearsay.examples.agents;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Starts an MCP server and calls its tools, one at a time, as an assistant's program does. */
 final class McpClient implements AutoCloseable {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final JsonMapper JSON = JsonMapper.shared();
     private static final int MAX_ATTEMPTS = 30;
     private static final int RETRY_MILLIS = 1000;
 
@@ -40,7 +40,7 @@ final class McpClient implements AutoCloseable {
     Optional<JsonNode> call(String tool, Map<String, ?> arguments) throws IOException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             JsonNode result = send(tool, arguments);
-            String text = result.at("/content/0/text").asText();
+            String text = result.at("/content/0/text").asString();
             if (!result.get("isError").asBoolean()) {
                 return Optional.of(JSON.readTree(text));
             }
@@ -73,7 +73,7 @@ final class McpClient implements AutoCloseable {
         cursor = call("wait", Map.of("cursor", cursor))
                 .orElseThrow()
                 .get("cursor")
-                .asText();
+                .asString();
     }
 
     /** Ends the server as {@code kill -9} does. */

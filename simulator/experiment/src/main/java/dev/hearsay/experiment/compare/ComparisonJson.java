@@ -1,12 +1,12 @@
 package dev.hearsay.experiment.compare;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hearsay.experiment.compare.Comparison.AtPoint;
 import dev.hearsay.experiment.report.StableJson;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A comparison for programs. What is infinite or unknown is null. */
 public final class ComparisonJson {

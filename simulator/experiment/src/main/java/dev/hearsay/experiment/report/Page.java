@@ -1,8 +1,5 @@
 package dev.hearsay.experiment.report;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.hearsay.wire.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +13,9 @@ import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The frame of every page: style, D3, scripts and data within it, and a policy (CSP) that forbids it to ask for anything else or to run
@@ -25,7 +25,7 @@ public final class Page {
     private static final Pattern HOLE = Pattern.compile("\\{\\{(\\w+)}}");
 
     /** Equal data give equal pages: the order of {@code Map.of} is another on each start of the JVM. */
-    private static final ObjectMapper JSON = JsonMapper.builder()
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .build();
 

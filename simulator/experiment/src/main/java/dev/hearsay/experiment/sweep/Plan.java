@@ -1,6 +1,5 @@
 package dev.hearsay.experiment.sweep;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.hearsay.experiment.report.StableJson;
 import dev.hearsay.wire.Sha256;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.core.JacksonException;
 
 /**
  * The definition of a sweep, from which all its results follow.
@@ -104,7 +104,7 @@ public record Plan(String scenario, String text, List<Axis> axes, Seeds seeds) {
     public static Plan parse(String line) throws SweepException {
         try {
             return PlanJson.read("the plan", StableJson.MAPPER.readTree(line));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new SweepException("the plan is not JSON: " + e.getOriginalMessage());
         }
     }

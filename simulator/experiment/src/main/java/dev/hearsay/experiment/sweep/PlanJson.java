@@ -1,11 +1,11 @@
 package dev.hearsay.experiment.sweep;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hearsay.experiment.report.StableJson;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A plan as JSON: the file {@code sweep.json}, and the head of {@code results.json}. */
 final class PlanJson {
@@ -48,7 +48,7 @@ final class PlanJson {
      * @param place the file, for errors
      */
     static Plan read(String place, JsonNode tree) throws SweepException {
-        String format = tree.path("format").asText();
+        String format = tree.path("format").asString("");
         if (!format.equals(FORMAT)) {
             throw new SweepException(place + " is not in the form " + FORMAT
                     + (format.isEmpty() ? "" : " but in " + format) + ": it is not of a sweep, or of another release");
@@ -56,7 +56,7 @@ final class PlanJson {
         List<Axis> axes = new ArrayList<>();
         for (JsonNode axis : tree.path("vary")) {
             List<String> values = new ArrayList<>();
-            axis.path("values").forEach(value -> values.add(value.asText()));
+            axis.path("values").forEach(value -> values.add(value.asString("")));
             axes.add(new Axis(text(place, axis, "path"), values));
         }
         Plan plan = Plan.of(
@@ -64,7 +64,7 @@ final class PlanJson {
                 text(place, tree, "text"),
                 axes,
                 Seeds.parse(text(place, tree, "seeds")));
-        String fingerprint = tree.path("fingerprint").asText();
+        String fingerprint = tree.path("fingerprint").asString("");
         if (!fingerprint.isEmpty() && !fingerprint.equals(plan.fingerprint())) {
             throw new SweepException(place + " was changed by hand: its fingerprint is that of another sweep");
         }
@@ -74,9 +74,9 @@ final class PlanJson {
     /** Reads a required text. */
     private static String text(String place, JsonNode tree, String key) throws SweepException {
         JsonNode value = tree.path(key);
-        if (!value.isTextual()) {
+        if (!value.isString()) {
             throw new SweepException(place + " has no text '" + key + "'");
         }
-        return value.asText();
+        return value.asString();
     }
 }

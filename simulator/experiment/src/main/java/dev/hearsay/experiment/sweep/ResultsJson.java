@@ -1,10 +1,5 @@
 package dev.hearsay.experiment.sweep;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hearsay.experiment.report.StableJson;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -12,6 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The results of a sweep in one file, {@code results.json}: the plan, then a line for each run. No times, no machines. */
 public final class ResultsJson {
@@ -57,10 +58,10 @@ public final class ResultsJson {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 throw new SweepException(file + " is not the results of a sweep");
             }
-            for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
+            for (String key = parser.nextName(); key != null; key = parser.nextName()) {
                 JsonToken value = parser.nextToken();
                 if (key.equals("format")) {
-                    format = parser.getText();
+                    format = parser.getString();
                 } else if (key.equals("plan")) {
                     plan = PlanJson.read(file.toString(), parser.<JsonNode>readValueAsTree());
                 } else if (key.equals("runs") && value == JsonToken.START_ARRAY) {
@@ -72,10 +73,11 @@ public final class ResultsJson {
                     parser.skipChildren();
                 }
             }
-        } catch (JsonProcessingException e) {
-            throw new SweepException(file + ":" + e.getLocation().getLineNr() + ": damaged: " + e.getOriginalMessage());
-        } catch (IOException e) {
-            throw new SweepException("cannot read " + file + ": " + e);
+        } catch (JacksonIOException e) {
+            throw new SweepException("cannot read " + file + ": " + e.getCause());
+        } catch (JacksonException e) {
+            String line = e.getLocation() == null ? "" : ":" + e.getLocation().getLineNr();
+            throw new SweepException(file + line + ": damaged: " + e.getOriginalMessage());
         }
         if (!format.equals(FORMAT) || plan == null) {
             throw new SweepException(file + " is not the results of a sweep in the form " + FORMAT);

@@ -1,15 +1,15 @@
 package dev.hearsay.experiment.sweep;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hearsay.experiment.report.StableJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A row as a line of JSON, and back. */
 public final class RowJson {
@@ -47,7 +47,7 @@ public final class RowJson {
     public static Row read(String line) throws SweepException {
         try {
             return read(StableJson.MAPPER.readTree(line));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new SweepException("not JSON: " + e.getOriginalMessage());
         }
     }
@@ -61,24 +61,24 @@ public final class RowJson {
             if (!metric.getValue().isNumber()) {
                 throw new SweepException("the metric '" + metric.getKey() + "' is not a number");
             }
-            metrics.put(metric.getKey(), metric.getValue().asDouble());
+            metrics.put(metric.getKey(), metric.getValue().numberValue().doubleValue());
         }
         List<String> unmet = new ArrayList<>();
-        tree.path("unmet").forEach(text -> unmet.add(text.asText()));
+        tree.path("unmet").forEach(text -> unmet.add(text.asString("")));
         return new Row(
                 (int) whole(tree, "point"),
                 whole(tree, "seed"),
-                tree.path("traceHash").asText(),
+                tree.path("traceHash").asString(""),
                 (int) whole(tree, "members"),
-                tree.path("seconds").asDouble(),
+                tree.path("seconds").asDouble(0),
                 metrics,
                 unmet,
-                tree.path("failure").asText());
+                tree.path("failure").asString(""));
     }
 
     private static long whole(JsonNode tree, String key) throws SweepException {
         JsonNode value = tree.path(key);
-        if (!value.isIntegralNumber()) {
+        if (!value.isIntegralNumber() || !value.canConvertToLong()) {
             throw new SweepException("has no whole number '" + key + "'");
         }
         return value.asLong();

@@ -1,6 +1,5 @@
 package dev.hearsay.experiment.sweep;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.hearsay.experiment.report.StableJson;
 import dev.hearsay.node.file.AtomicFile;
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import tools.jackson.core.JacksonException;
 
 /** The folder that a sweep lives in: {@code sweep.json} says which one it is. */
 final class SweepFolder {
@@ -47,7 +47,7 @@ final class SweepFolder {
         }
         try {
             return Optional.of(PlanJson.read(file.toString(), StableJson.MAPPER.readTree(Files.readString(file))));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new SweepException(file + " is damaged: " + e.getOriginalMessage());
         } catch (IOException e) {
             throw new SweepException("cannot read " + file + ": " + e);

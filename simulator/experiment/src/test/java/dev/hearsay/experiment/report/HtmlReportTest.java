@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.experiment.run.RunResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class HtmlReportTest {
     @Test
@@ -65,7 +65,7 @@ class HtmlReportTest {
         String data = part(page, "id=\"data\">", "</script>");
         assertFalse(data.contains("<") || data.contains(">"), data);
         JsonNode read = new ObjectMapper().readTree(data);
-        assertEquals("</script><!-- {{data}}", read.at("/faults/0/text").asText());
+        assertEquals("</script><!-- {{data}}", read.at("/faults/0/text").asString());
         assertTrue(read.at("/plots/1/lines/0/y/1").isNull(), "JSON has no NaN: a gap");
     }
 
@@ -76,7 +76,7 @@ class HtmlReportTest {
                 .get("plots");
         List<String> lines = StreamSupport.stream(plots.spliterator(), false)
                 .flatMap(plot -> StreamSupport.stream(plot.get("lines").spliterator(), false))
-                .map(line -> line.get("name").asText())
+                .map(line -> line.get("name").asString())
                 .toList();
         assertTrue(lines.containsAll(SampleRun.rackLoss().series().keySet()), lines.toString());
         assertTrue(lines.containsAll(SampleRun.rackLoss().samples().keySet()), lines.toString());

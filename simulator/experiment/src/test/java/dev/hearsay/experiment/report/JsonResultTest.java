@@ -8,6 +8,8 @@ import dev.hearsay.experiment.run.RunResult;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
@@ -55,6 +57,16 @@ class JsonResultTest {
         ResultException e = assertThrows(ResultException.class, () -> read(given));
         assertTrue(e.getMessage().startsWith("x.json:"), e.getMessage());
         assertTrue(e.getMessage().contains(reason), e.getMessage());
+    }
+
+    @Property(tries = 5)
+    void aStreamThatFailsGivesAnIoException(@ForAll("results") RunResult result) throws IOException {
+        OutputStream out = OutputStream.nullOutputStream();
+        InputStream in = InputStream.nullInputStream();
+        out.close();
+        in.close();
+        assertThrows(IOException.class, () -> JsonResult.write(result, out));
+        assertThrows(IOException.class, () -> JsonResult.read("x.json", in));
     }
 
     private static String text(RunResult result) throws IOException {

@@ -2,7 +2,6 @@ package dev.hearsay.experiment.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.experiment.run.Metric.Unit;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.ObjectMapper;
 
 /** The page's own script, in Node.js: what needs no browser. */
 @Tag("slow")

@@ -121,6 +121,8 @@ class SummaryTest {
             assertEquals(row, RowJson.read(RowJson.line(row)));
         }
         assertThrows(SweepException.class, () -> RowJson.read("[]"));
+        assertThrows(SweepException.class, () -> RowJson.read("{\"point\":0,\"seed\":99999999999999999999}"));
+        assertThrows(SweepException.class, () -> RowJson.read("{\"unmet\":[{}]}"));
         assertThrows(SweepException.class, () -> RowJson.read("{\"point\":0,\"seed\":\"x\"}"));
         assertThrows(
                 SweepException.class,

@@ -2,8 +2,6 @@ package dev.hearsay.agent.cli.data;
 
 import static java.util.stream.Collectors.joining;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.agent.cli.args.Verb;
 import dev.hearsay.agent.cli.command.SharedCommand;
@@ -25,6 +23,8 @@ import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** {@code hearsay models}. */
 @Command(
@@ -91,8 +91,8 @@ public final class ModelsCommand extends SharedCommand {
         return 0;
     }
 
-    private int list(byte[] body) throws IOException {
-        ObjectMapper mapper = new ObjectMapper();
+    private int list(byte[] body) {
+        JsonMapper mapper = JsonMapper.shared();
         JsonNode models = mapper.readTree(body).path("models");
         if (models.isEmpty() && !args().isEmpty()) {
             return missing("There is no model '" + ValueText.cell(arg(0)) + "'");
@@ -114,13 +114,13 @@ public final class ModelsCommand extends SharedCommand {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("Model", "Member", "Age", "Bytes", "Layout", "Scores"));
         for (JsonNode model : models) {
-            String name = model.path("name").asText();
+            String name = model.path("name").asString();
             Map<String, List<String>> members = new TreeMap<>();
             for (JsonNode score : model.path("scores")) {
-                members.put(score.path("member").asText(), List.of("-", "-", "-"));
+                members.put(score.path("member").asString(), List.of("-", "-", "-"));
             }
             for (JsonNode offer : model.path("offers")) {
-                members.put(offer.path("member").asText(), texts(offer, "age", "bytes", "layout"));
+                members.put(offer.path("member").asString(), texts(offer, "age", "bytes", "layout"));
             }
             members.forEach((member, offer) ->
                     rows.add(List.of(name, member, offer.get(0), offer.get(1), offer.get(2), means(model, member))));
@@ -132,9 +132,9 @@ public final class ModelsCommand extends SharedCommand {
     private static String means(JsonNode model, String member) {
         Map<String, DoubleSummaryStatistics> metrics = new TreeMap<>();
         for (JsonNode score : model.path("scores")) {
-            if (score.path("member").asText().equals(member)
+            if (score.path("member").asString().equals(member)
                     && score.path("live").asBoolean(true)) {
-                metrics.computeIfAbsent(score.path("metric").asText(), absent -> new DoubleSummaryStatistics())
+                metrics.computeIfAbsent(score.path("metric").asString(), absent -> new DoubleSummaryStatistics())
                         .accept(score.path("value").asDouble());
             }
         }
@@ -160,7 +160,7 @@ public final class ModelsCommand extends SharedCommand {
     private static List<String> texts(JsonNode object, String... fields) {
         List<String> texts = new ArrayList<>();
         for (String field : fields) {
-            texts.add(object.path(field).asText());
+            texts.add(object.path(field).asString());
         }
         return texts;
     }

@@ -1,7 +1,5 @@
 package dev.hearsay.agent.cli.lease;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.agent.PlainText;
 import dev.hearsay.agent.cli.command.FormattedCommand;
 import dev.hearsay.agent.cli.output.Columns;
@@ -19,6 +17,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** {@code hearsay leases}. */
 @Command(
@@ -43,9 +43,9 @@ public final class LeasesCommand extends FormattedCommand {
 
     @Override
     protected int run(RpcClient agent) throws IOException, RpcException {
-        ObjectMapper mapper = new ObjectMapper();
+        JsonMapper mapper = JsonMapper.shared();
         JsonNode body = mapper.readTree(new LeaseClient(agent).list());
-        String problem = body.path("problem").asText();
+        String problem = body.path("problem").asString();
         if (json) {
             out.println(GoJson.show(mapper.treeToValue(body, Object.class)));
         } else {
@@ -60,7 +60,7 @@ public final class LeasesCommand extends FormattedCommand {
             }
             out.println("\n" + holders(body.path("claims"), "Claim", "No name is claimed."));
         }
-        List<String> voters = body.path("voters").findValuesAsText("name");
+        List<String> voters = body.path("voters").findValuesAsString("name");
         if (voters.size() > 1) {
             warnOfSharedZone(voters, agent.members("", "", Map.of()));
         }
@@ -89,7 +89,7 @@ public final class LeasesCommand extends FormattedCommand {
     private static String table(JsonNode items, List<String> heads, String... fields) {
         List<List<String>> rows = new ArrayList<>(List.of(heads));
         items.forEach(item -> rows.add(
-                Stream.of(fields).map(field -> item.path(field).asText()).toList()));
+                Stream.of(fields).map(field -> item.path(field).asString()).toList()));
         return Columns.align(rows);
     }
 }

@@ -1,7 +1,5 @@
 package dev.hearsay.agent.cli.service;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hearsay.agent.cli.args.FlagValues;
 import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.agent.config.ConfigException;
@@ -15,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Turns the flags or files of {@code hearsay services} into definitions. */
 final class ServiceArguments {

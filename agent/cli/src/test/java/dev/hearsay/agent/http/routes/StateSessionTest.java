@@ -3,7 +3,6 @@ package dev.hearsay.agent.http.routes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.agent.InsideAgent;
 import dev.hearsay.agent.http.FakeHost;
 import dev.hearsay.agent.http.HttpServer;
@@ -31,6 +30,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A session with three agents that share state, as it stands in {@code state-session.txt}: a request begins with the agent's name, its answer

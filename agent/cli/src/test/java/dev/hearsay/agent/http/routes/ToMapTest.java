@@ -3,8 +3,6 @@ package dev.hearsay.agent.http.routes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.agent.InsideAgent;
 import dev.hearsay.agent.http.json.InstanceBody;
 import dev.hearsay.agent.http.json.Json;
@@ -22,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A mapper without modules can write what {@code toMap()} returns. */
 @Tag("slow")

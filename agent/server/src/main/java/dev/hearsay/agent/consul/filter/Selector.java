@@ -1,8 +1,5 @@
 package dev.hearsay.agent.consul.filter;
 
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
-import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.google.re2j.Pattern;
 import dev.hearsay.agent.consul.http.ConsulJson;
 import dev.hearsay.wire.QueryFilters;
@@ -14,6 +11,10 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.introspect.ClassIntrospector;
 
 /**
  * A path into an answer, such as {@code Service.Meta.version}, and the tests on what it finds. It is checked against the
@@ -24,9 +25,10 @@ final class Selector {
         @Override
         protected Map<String, AnnotatedMember> computeValue(Class<?> type) {
             Map<String, AnnotatedMember> fields = new TreeMap<>();
-            for (BeanPropertyDefinition field : ConsulJson.MAPPER
-                    .getSerializationConfig()
-                    .introspect(ConsulJson.MAPPER.constructType(type))
+            ClassIntrospector classes = ConsulJson.MAPPER.serializationConfig().classIntrospectorInstance();
+            JavaType shape = ConsulJson.MAPPER.constructType(type);
+            for (BeanPropertyDefinition field : classes.introspectForSerialization(
+                            shape, classes.introspectClassAnnotations(shape))
                     .findProperties()) {
                 field.getAccessor().fixAccess(true);
                 fields.put(field.getName(), field.getAccessor());

@@ -1,10 +1,10 @@
 package dev.hearsay.agent.consul.filter;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.hearsay.agent.consul.http.ConsulJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
 
 /** Reads the words, strings and symbols of a filter from left to right. */
 final class Tokens {
@@ -90,7 +90,7 @@ final class Tokens {
                     : ConsulJson.MAPPER.readValue(asJson(text.substring(at, end + 1)), String.class);
             at = end + 1;
             return value;
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw expected("valid escapes, or backticks around the string");
         }
     }

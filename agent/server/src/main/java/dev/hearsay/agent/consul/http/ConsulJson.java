@@ -1,14 +1,17 @@
 package dev.hearsay.agent.consul.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.json.JsonMapper;
 
 /** JSON with Consul's spelling: the record component {@code serviceName} is the field {@code ServiceName}. */
 public final class ConsulJson {
-    public static final ObjectMapper MAPPER =
-            new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.UPPER_CAMEL_CASE);
+    /** With the defaults of Jackson 2, it keeps the order of fields, and ignores what follows a body, as Consul does. */
+    public static final ObjectMapper MAPPER = JsonMapper.builderWithJackson2Defaults()
+            .propertyNamingStrategy(PropertyNamingStrategies.UPPER_CAMEL_CASE)
+            .build();
 
     private ConsulJson() {}
 
@@ -16,10 +19,10 @@ public final class ConsulJson {
     public static String text(JsonNode object, String name) {
         for (Map.Entry<String, JsonNode> field : object.properties()) {
             if (field.getKey().equalsIgnoreCase(name) && !field.getValue().isNull()) {
-                if (!field.getValue().isTextual()) {
+                if (!field.getValue().isString()) {
                     throw new Refusal(400, "Request decode failed: " + name + " must be a string");
                 }
-                return field.getValue().textValue();
+                return field.getValue().stringValue();
             }
         }
         return "";

@@ -1,16 +1,14 @@
 package dev.hearsay.agent.consul.http;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.JsonNode;
 
 /** Renders JSON piece by piece, so that only one piece is in memory. It splits lists and maps, and no other value. */
 final class JsonParts implements Iterator<byte[]> {
@@ -27,15 +25,9 @@ final class JsonParts implements Iterator<byte[]> {
 
     JsonParts(@Nullable Object value, boolean pretty) {
         this.pretty = pretty;
-        try {
-            json = ConsulJson.MAPPER.createGenerator(buffer);
-            if (pretty) {
-                json.useDefaultPrettyPrinter();
-            }
-            write(value);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        json = (pretty ? ConsulJson.MAPPER.writerWithDefaultPrettyPrinter() : ConsulJson.MAPPER.writer())
+                .createGenerator(buffer);
+        write(value);
     }
 
     @Override
@@ -48,39 +40,36 @@ final class JsonParts implements Iterator<byte[]> {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        try {
-            while (buffer.size() < PART_BYTES && !open.isEmpty()) {
-                advance();
-            }
-            if (open.isEmpty()) {
-                json.writeRaw(pretty ? "\n" : "");
-                json.close();
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        while (buffer.size() < PART_BYTES && !open.isEmpty()) {
+            advance();
+            json.flush();
+        }
+        if (open.isEmpty()) {
+            json.writeRaw(pretty ? "\n" : "");
+            json.close();
         }
         byte[] part = buffer.toByteArray();
         buffer.reset();
         return part;
     }
 
-    private void advance() throws IOException {
+    private void advance() {
         if (open.element().hasNext()) {
             write(open.element().next());
             return;
         }
         open.pop();
-        if (json.getOutputContext().inArray()) {
+        if (json.streamWriteContext().inArray()) {
             json.writeEndArray();
         } else {
             json.writeEndObject();
         }
     }
 
-    private void write(@Nullable Object value) throws IOException {
+    private void write(@Nullable Object value) {
         switch (value) {
             case Map.Entry<?, ?> field -> {
-                json.writeFieldName(String.valueOf(field.getKey()));
+                json.writeName(String.valueOf(field.getKey()));
                 write(field.getValue());
             }
             case Map<?, ?> map -> {
@@ -92,7 +81,7 @@ final class JsonParts implements Iterator<byte[]> {
                 json.writeStartArray();
                 open.push(list.iterator());
             }
-            case null, default -> json.writeObject(value);
+            case null, default -> json.writePOJO(value);
         }
     }
 }

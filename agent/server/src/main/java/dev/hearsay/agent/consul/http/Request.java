@@ -3,14 +3,11 @@ package dev.hearsay.agent.consul.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.agent.access.Token;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.node.state.view.KeyText;
 import dev.hearsay.node.text.Durations;
 import io.netty.handler.codec.http.QueryStringDecoder;
-import java.io.IOException;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +20,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A request that has arrived in full. Its methods throw {@link Refusal} for malformed input.
@@ -148,10 +148,11 @@ public record Request(
                 throw new Refusal(400, "Request decode failed: the body must be a JSON object");
             }
             return json;
-        } catch (IOException e) {
-            String cause = e instanceof JsonProcessingException json && json.getLocation() != null
-                    ? "malformed JSON at " + json.getLocation().offsetDescription()
-                    : e.getMessage();
+        } catch (JacksonException e) {
+            TokenStreamLocation at = e.getLocation();
+            String cause = at == null || at.getLineNr() < 1
+                    ? e.getOriginalMessage()
+                    : "malformed JSON at line: " + at.getLineNr() + ", column: " + at.getColumnNr();
             throw new Refusal(400, "Request decode failed: " + cause);
         }
     }

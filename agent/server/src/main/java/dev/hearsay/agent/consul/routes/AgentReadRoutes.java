@@ -3,6 +3,7 @@ package dev.hearsay.agent.consul.routes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.hearsay.agent.Version;
 import dev.hearsay.agent.consul.http.Refusal;
@@ -69,6 +70,7 @@ public final class AgentReadRoutes {
             int delegateMax,
             int delegateCur) {}
 
+    @JsonPropertyOrder({"definition", "contentHash"})
     record HashedService(@JsonUnwrapped AgentService definition, String contentHash) {}
 
     record ServiceHealth(String aggregatedStatus, AgentService service, List<HealthCheck> checks) {}

@@ -1,6 +1,5 @@
 package dev.hearsay.agent.consul.routes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.agent.consul.http.ConsulJson;
 import dev.hearsay.agent.consul.http.Refusal;
 import dev.hearsay.agent.consul.http.Reply;
@@ -19,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /** The writes of {@code /v1/agent}: services, checks, reports of TTL checks, and maintenance. */
 public final class RegistrationRoutes {

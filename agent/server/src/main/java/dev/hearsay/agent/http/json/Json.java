@@ -1,24 +1,9 @@
 package dev.hearsay.agent.http.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.cfg.CoercionAction;
-import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
-import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.type.LogicalType;
+import dev.hearsay.agent.lean.JsonErrors;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.Collection;
@@ -28,14 +13,27 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.cfg.CoercionAction;
+import tools.jackson.databind.cfg.CoercionInputShape;
+import tools.jackson.databind.cfg.MutableCoercionConfig;
+import tools.jackson.databind.exc.MismatchedInputException;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.type.LogicalType;
+import tools.jackson.databind.util.NamingStrategyImpls;
 
 /**
  * Records to JSON and back. Names are written with underscores. Reading is strict: it refuses unknown fields,
  * duplicates, and a number in place of a text, with a {@link Problem} that says where.
  */
 public final class Json {
-    private static final PropertyNamingStrategies.SnakeCaseStrategy NAMES =
-            new PropertyNamingStrategies.SnakeCaseStrategy();
     /** Matches the part of Jackson's messages that repeats the position, in words that mean nothing to a client. */
     private static final Pattern SOURCE = Pattern.compile("(?s) \\(start marker at .*| at \\[Source.*");
 
@@ -43,11 +41,12 @@ public final class Json {
 
     private Json() {}
 
+    /** Clients rely on the defaults of Jackson 2: fields in the order of their record, and no unknown ones. */
     private static JsonMapper mapper() {
-        return JsonMapper.builder()
-                .propertyNamingStrategy(NAMES)
-                .defaultPropertyInclusion(
-                        JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
+        return JsonMapper.builderWithJackson2Defaults()
+                .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+                .changeDefaultPropertyInclusion(
+                        _ -> JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
@@ -63,7 +62,7 @@ public final class Json {
                 .build();
     }
 
-    private static void noScalars(com.fasterxml.jackson.databind.cfg.MutableCoercionConfig config) {
+    private static void noScalars(MutableCoercionConfig config) {
         config.setCoercion(CoercionInputShape.Integer, CoercionAction.Fail);
         config.setCoercion(CoercionInputShape.Float, CoercionAction.Fail);
         config.setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail);
@@ -71,22 +70,22 @@ public final class Json {
 
     /** Returns a record's component as JSON names it. */
     public static String name(String component) {
-        return NAMES.translate(component);
+        return NamingStrategyImpls.SNAKE_CASE.translate(component);
     }
 
     public static byte[] bytes(Object value) {
-        try {
-            return MAPPER.writeValueAsBytes(value);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return MAPPER.writeValueAsBytes(value);
     }
 
     /** Writes a value as it is rendered, and leaves the stream open. */
     public static void write(Object value, OutputStream out) throws IOException {
-        MAPPER.writer()
-                .withoutFeatures(JsonGenerator.Feature.AUTO_CLOSE_TARGET, JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM)
-                .writeValue(out, value);
+        try {
+            MAPPER.writer()
+                    .withoutFeatures(StreamWriteFeature.AUTO_CLOSE_TARGET, StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
+                    .writeValue(out, value);
+        } catch (JacksonException e) {
+            throw e.getCause() instanceof IOException stream ? stream : new IOException(e);
+        }
     }
 
     public static JsonNode tree(Record value) {
@@ -94,11 +93,7 @@ public final class Json {
     }
 
     public static String text(Object value) {
-        try {
-            return MAPPER.writeValueAsString(value);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return MAPPER.writeValueAsString(value);
     }
 
     /**
@@ -108,29 +103,18 @@ public final class Json {
      */
     public static <T extends Record> T read(byte[] body, Class<T> type) throws Problem {
         T value;
-        try {
-            value = MAPPER.readValue(body, type);
-        } catch (UnrecognizedPropertyException e) {
-            String known = Stream.of(e.getReferringClass().getRecordComponents())
-                    .map(c -> name(c.getName()))
-                    .collect(Collectors.joining(", "));
-            throw new Problem(
-                    400,
-                    "unknown_field",
-                    where(e.getLocation()) + "there is no field '" + e.getPropertyName() + "', only " + known,
-                    path(e));
+        try (JsonParser parser = MAPPER.createParser(body)) {
+            value = bind(parser, type);
         } catch (MismatchedInputException e) {
             String field = path(e);
             String rule = "must be " + form(e.getTargetType());
             throw new Problem(
                     400,
                     field.isEmpty() ? "malformed_json" : "invalid_field",
-                    where(e.getLocation()) + (field.isEmpty() ? "the body" : field) + " " + rule,
+                    JsonErrors.place(e.getLocation()) + (field.isEmpty() ? "the body" : field) + " " + rule,
                     field.isEmpty() ? null : field);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw malformed(e);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         if (value == null) {
             throw new Problem(400, "malformed_json", "the body must be an object, not null");
@@ -139,16 +123,33 @@ public final class Json {
         return value;
     }
 
-    private static Problem malformed(JsonProcessingException e) {
-        String field = e instanceof JsonMappingException mapping ? path(mapping) : "";
-        if (field.isEmpty() && e.getProcessor() instanceof JsonParser parser) {
-            field = parser.getParsingContext().pathAsPointer().toString().replaceFirst("^/", "");
+    private static <T> T bind(JsonParser parser, Class<T> type) throws Problem {
+        try {
+            return MAPPER.readValue(parser, type);
+        } catch (UnrecognizedPropertyException e) {
+            String known = Stream.of(e.getReferringClass().getRecordComponents())
+                    .map(c -> name(c.getName()))
+                    .collect(Collectors.joining(", "));
+            // The exception has no place: Jackson looks at unknown fields only after the end of their object.
+            throw new Problem(
+                    400,
+                    "unknown_field",
+                    JsonErrors.place(parser.currentLocation()) + "there is no field '" + e.getPropertyName()
+                            + "', only " + known,
+                    path(e));
+        }
+    }
+
+    private static Problem malformed(JacksonException e) {
+        String field = path(e);
+        if (field.isEmpty() && e.processor() instanceof JsonParser parser) {
+            field = parser.streamReadContext().pathAsPointer().toString().replaceFirst("^/", "");
         }
         return new Problem(
                 400,
                 "malformed_json",
-                where(e.getLocation())
-                        + SOURCE.matcher(e.getOriginalMessage())
+                JsonErrors.place(e.getLocation())
+                        + SOURCE.matcher(JsonErrors.cause(e))
                                 .replaceFirst("")
                                 .lines()
                                 .findFirst()
@@ -185,13 +186,10 @@ public final class Json {
         }
     }
 
-    private static String where(@Nullable JsonLocation at) {
-        return at == null || at.getLineNr() < 0 ? "" : "line " + at.getLineNr() + ", column " + at.getColumnNr() + ": ";
-    }
-
-    private static String path(JsonMappingException e) {
+    private static String path(JacksonException e) {
         return e.getPath().stream()
-                .map(step -> step.getFieldName() == null ? Integer.toString(step.getIndex()) : step.getFieldName())
+                .map(step ->
+                        step.getPropertyName() == null ? Integer.toString(step.getIndex()) : step.getPropertyName())
                 .collect(Collectors.joining("/"));
     }
 

@@ -79,8 +79,8 @@ class MemberHistoryTest {
         try (Site site = new Site()) {
             site.cluster.emit(new MemberEvent(MemberEvent.Kind.SUSPECTED, site.cluster.self(), "real2"));
             Answer past = site.get("/v1/members/real1/history");
-            assertEquals("real2", past.json().at("/entries/0/by").asText());
-            assertEquals("web", past.json().at("/entries/0/tags/role").asText());
+            assertEquals("real2", past.json().at("/entries/0/by").asString());
+            assertEquals("web", past.json().at("/entries/0/tags/role").asString());
             Answer nothing = site.get("/v1/members/real2/history");
             assertEquals(200, nothing.status());
             assertEquals(0, nothing.json().get("entries").size());

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.Hearsay;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.http.FakeHost;
@@ -34,6 +33,7 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 class ModelRoutesTest {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
@@ -84,7 +84,7 @@ class ModelRoutesTest {
     }
 
     private static void assertRefused(int status, String part, HttpResponse<byte[]> answer) throws IOException {
-        String message = Site.JSON.readTree(answer.body()).at("/error/message").asText();
+        String message = Site.JSON.readTree(answer.body()).at("/error/message").asString();
         assertTrue(answer.statusCode() == status && message.contains(part), answer.statusCode() + " " + message);
     }
 

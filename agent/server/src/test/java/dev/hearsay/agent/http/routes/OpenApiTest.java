@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
@@ -41,6 +39,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The OpenAPI document says what the server does, and the page for operators names every route. */
 @Tag("slow")
@@ -66,8 +66,8 @@ public class OpenApiTest {
                 }
             }
             assertEquals(paths(site), documented);
-            assertEquals("3.1.0", document.get("openapi").asText());
-            List<String> references = document.findValuesAsText("$ref");
+            assertEquals("3.1.0", document.get("openapi").asString());
+            List<String> references = document.findValuesAsString("$ref");
             assertTrue(references.size() > 20, references.toString());
             for (String reference : references) {
                 assertFalse(document.at(reference.substring(1)).isMissingNode(), reference);
@@ -119,7 +119,7 @@ public class OpenApiTest {
                         "POST",
                         "/v1/queries",
                         "{\"name\":\"load\",\"ack\":true,\"nodes\":[\"two\"],\"timeout\":\"30s\"}");
-                assertEquals("7", load.at("/answers/0/payload").asText());
+                assertEquals("7", load.at("/answers/0/payload").asString());
                 session.ask(200, "GET", "/v1/coordinates", "");
                 Await.until(
                         "coordinates are known",
@@ -131,7 +131,7 @@ public class OpenApiTest {
                 session.ask(200, "GET", "/v1/rtt?from=two", "");
                 JsonNode keys = session.ask(200, "GET", "/v1/keys", "");
                 assertEquals(
-                        KeyFingerprint.of(key), keys.at("/keys/0/fingerprint").asText());
+                        KeyFingerprint.of(key), keys.at("/keys/0/fingerprint").asString());
                 assertEquals(2, keys.at("/keys/0/primary").asInt());
                 assertFalse(keys.toString().contains(key.toBase64()), "a key is a secret");
                 host.notReady = "the agent is shutting down";
@@ -153,7 +153,7 @@ public class OpenApiTest {
                         .get("entries")
                         .isEmpty());
         JsonNode past = session.ask(200, "GET", "/v1/members/two/history", "");
-        assertEquals("joined", past.at("/entries/0/kind").asText());
+        assertEquals("joined", past.at("/entries/0/kind").asString());
         session.ask(404, "GET", "/v1/members/three/history", "");
         session.ask(200, "GET", "/v1/suspicions", "");
         Await.until(
@@ -186,7 +186,7 @@ public class OpenApiTest {
             while (!missing.isEmpty()) {
                 JsonNode packet = stream.next().data();
                 fits(document, "/x-events/packet", packet);
-                packet.get("carries").forEach(kind -> missing.remove(packet.get("sent") + " " + kind.asText()));
+                packet.get("carries").forEach(kind -> missing.remove(packet.get("sent") + " " + kind.asString()));
             }
         }
         HttpRequest.Builder ask =

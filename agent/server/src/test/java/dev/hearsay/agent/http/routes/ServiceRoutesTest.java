@@ -3,7 +3,6 @@ package dev.hearsay.agent.http.routes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.Hearsay;
 import dev.hearsay.agent.http.FakeHost;
 import dev.hearsay.agent.http.HttpServer;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 /** Services over HTTP, on a real node. Every answer is held against the OpenAPI document. */
 @Timeout(120)
@@ -50,15 +50,15 @@ class ServiceRoutesTest {
     @Test
     void aServiceIsRegisteredReportedMaintainedAndDeregistered() throws Exception {
         assertEquals(json("{'id':'web/1','checks':['service:web/1']}"), register(200, WEB));
-        assertEquals("critical", web().get("status").asText());
+        assertEquals("critical", web().get("status").asString());
         ask(200, "PUT", REPORT, "{'status':'warning','output':'slow disk'}");
-        assertEquals("slow disk", web().at("/checks/1/output").asText());
+        assertEquals("slow disk", web().at("/checks/1/output").asString());
         for (String maintenance : List.of("/v1/agent/maintenance", "/v1/agent/services/web%2F1/maintenance")) {
             ask(200, "PUT", maintenance, "{'reason':'new disk'}");
-            assertEquals("critical", web().get("status").asText());
-            assertTrue(web().findValuesAsText("notes").contains("new disk"));
+            assertEquals("critical", web().get("status").asString());
+            assertTrue(web().findValuesAsString("notes").contains("new disk"));
             ask(200, "DELETE", maintenance, "");
-            assertEquals("warning", web().get("status").asText());
+            assertEquals("warning", web().get("status").asString());
         }
         ask(200, "DELETE", "/v1/agent/services/web%2F1", "");
         ask(404, "DELETE", "/v1/agent/services/web%2F1", "");
@@ -113,8 +113,8 @@ class ServiceRoutesTest {
             node.tags(Map.of("zone", "b")).join();
             ask(200, "PUT", REPORT, "{'status':'passing'}");
             JsonNode change = next(stream, "changed");
-            assertEquals("critical", change.get("previous_status").asText());
-            assertEquals("passing", change.at("/instance/status").asText());
+            assertEquals("critical", change.get("previous_status").asString());
+            assertEquals("passing", change.at("/instance/status").asString());
             node.services().deregister("web/1").join();
             next(stream, "removed");
         }
@@ -136,17 +136,17 @@ class ServiceRoutesTest {
     private JsonNode next(Sse stream, String kind) throws IOException {
         JsonNode change = stream.next().data();
         OpenApiTest.fits(document, "/x-events/service", change);
-        assertEquals(kind, change.get("kind").asText());
-        assertEquals("web/1", change.at("/instance/id").asText());
+        assertEquals(kind, change.get("kind").asString());
+        assertEquals("web/1", change.at("/instance/id").asString());
         return change;
     }
 
     private static void says(String part, JsonNode refusal) {
-        assertTrue(refusal.at("/error/message").asText().contains(part), refusal.toString());
+        assertTrue(refusal.at("/error/message").asString().contains(part), refusal.toString());
     }
 
     private List<String> found(String query) throws Exception {
-        return get("/v1/instances?" + query).findValuesAsText("service");
+        return get("/v1/instances?" + query).findValuesAsString("service");
     }
 
     private JsonNode web() throws Exception {

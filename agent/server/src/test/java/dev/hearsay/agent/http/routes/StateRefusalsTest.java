@@ -3,7 +3,6 @@ package dev.hearsay.agent.http.routes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.Hearsay;
 import dev.hearsay.agent.http.FakeState;
 import dev.hearsay.agent.http.Site;
@@ -24,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** What is refused of requests about shared state, with which status, naming what. */
 @Tag("slow")
@@ -53,7 +53,7 @@ class StateRefusalsTest {
     private static void refused(Answer answer, int status, String code, String field) {
         assertEquals(status, answer.status(), answer.response().body());
         assertEquals(code, answer.error(), answer.message());
-        assertEquals(field, answer.json().at("/error/field").asText());
+        assertEquals(field, answer.json().at("/error/field").asString());
     }
 
     @Test
@@ -227,7 +227,7 @@ class StateRefusalsTest {
                 page = site.get("/v1/state/maps/m" + (next.isEmpty() ? "" : "?cursor=" + next))
                         .json();
                 seen += page.get("entries").size();
-                next = page.has("next") ? page.get("next").asText() : null;
+                next = page.has("next") ? page.get("next").asString() : null;
             }
             assertEquals(12, seen);
             assertEquals(3, parts, "a part ends above 4 MiB: after 5 of 1 MiB");

@@ -57,14 +57,14 @@ class EventStreamTest {
             site.cluster.emit(new FakeQuery("load", "real2", 5));
             Told member = one.next();
             assertEquals("member", member.kind());
-            assertEquals("suspected", member.data().get("kind").asText());
-            assertEquals("real1", member.data().at("/member/name").asText());
-            assertEquals("real2", member.data().get("by").asText());
+            assertEquals("suspected", member.data().get("kind").asString());
+            assertEquals("real1", member.data().at("/member/name").asString());
+            assertEquals("real2", member.data().get("by").asString());
             for (Sse each : new Sse[] {one, two}) {
                 Told user = each.next();
                 assertEquals("user", user.kind());
-                assertEquals("v2", user.data().get("payload").asText());
-                assertEquals("load", each.next().data().get("name").asText());
+                assertEquals("v2", user.data().get("payload").asString());
+                assertEquals("load", each.next().data().get("name").asString());
             }
         }
     }
@@ -75,8 +75,8 @@ class EventStreamTest {
         site.cluster.emit(new FakeQuery("load", "real2", 5));
         fire("second", "");
         try (Sse past = open("/v1/stream?past=true&kind=user")) {
-            assertEquals("first", past.next().data().get("name").asText());
-            assertEquals("second", past.next().data().get("name").asText());
+            assertEquals("first", past.next().data().get("name").asString());
+            assertEquals("second", past.next().data().get("name").asString());
             assertNull(past.next());
         }
         assertEquals(
@@ -90,9 +90,9 @@ class EventStreamTest {
             fire(evil, evil);
             fire("after", "");
             Told told = stream.next();
-            assertEquals(evil, told.data().get("name").asText());
-            assertEquals(evil, told.data().get("payload").asText());
-            assertEquals("after", stream.next().data().get("name").asText());
+            assertEquals(evil, told.data().get("name").asString());
+            assertEquals(evil, told.data().get("payload").asString());
+            assertEquals("after", stream.next().data().get("name").asString());
         }
     }
 
@@ -102,7 +102,7 @@ class EventStreamTest {
             site.cluster.emit(new UserEvent("x", Bytes.of((byte) 0xff, (byte) 0), 1, true));
             Told told = stream.next();
             assertNull(told.data().get("payload"));
-            assertEquals("/wA=", told.data().get("payload_base64").asText());
+            assertEquals("/wA=", told.data().get("payload_base64").asString());
         }
     }
 
@@ -116,10 +116,10 @@ class EventStreamTest {
         fire("two", "");
         fire("three", "");
         try (Sse again = resume(id)) {
-            assertEquals("two", again.next().data().get("name").asText());
-            assertEquals("three", again.next().data().get("name").asText());
+            assertEquals("two", again.next().data().get("name").asString());
+            assertEquals("three", again.next().data().get("name").asString());
             fire("four", "");
-            assertEquals("four", again.next().data().get("name").asText());
+            assertEquals("four", again.next().data().get("name").asString());
         }
     }
 
@@ -132,7 +132,7 @@ class EventStreamTest {
         }
         fire("one", "");
         try (Sse again = resume(id)) {
-            assertEquals("one", again.next().data().get("name").asText());
+            assertEquals("one", again.next().data().get("name").asString());
         }
     }
 
@@ -169,9 +169,9 @@ class EventStreamTest {
             Told gap = again.next();
             assertEquals("gap", gap.kind());
             assertEquals(10, gap.data().get("lost").asInt());
-            assertEquals("resumed", gap.data().get("reason").asText());
+            assertEquals("resumed", gap.data().get("reason").asString());
             for (int i = 11; i <= Feed.RING + 10; i++) {
-                assertEquals("e" + i, again.next().data().get("name").asText());
+                assertEquals("e" + i, again.next().data().get("name").asString());
             }
         }
         // The first stream may have counted some, too, until the server noticed that its client is gone.
@@ -191,10 +191,10 @@ class EventStreamTest {
             try (Sse stream = resume(id)) {
                 Told gap = stream.next();
                 assertEquals("gap", gap.kind(), id);
-                assertEquals("unknown", gap.data().get("reason").asText());
+                assertEquals("unknown", gap.data().get("reason").asString());
                 assertFalse(gap.data().has("lost"));
                 fire("after", "");
-                assertEquals("after", stream.next().data().get("name").asText());
+                assertEquals("after", stream.next().data().get("name").asString());
             }
         }
     }
@@ -276,15 +276,15 @@ class EventStreamTest {
         site.cluster.script.add(listener -> listener.onAnswer("real2", Bytes.of((byte) 'x')));
         try (Sse stream = Sse.open(
                 site.client, Site.with(site.request("/v1/queries"), "POST", "{\"name\":\"load\",\"ack\":true}"))) {
-            assertEquals("real2", stream.next().data().get("from").asText());
+            assertEquals("real2", stream.next().data().get("from").asString());
             Told answer = stream.next();
             assertEquals("answer", answer.kind());
-            assertEquals("x", answer.data().get("payload").asText());
+            assertEquals("x", answer.data().get("payload").asString());
             site.cluster.answers.complete(
                     new QueryResult(Set.of("real2"), Map.of(), Set.of("real1"), Duration.ofSeconds(1)));
             Told done = stream.next();
             assertEquals("done", done.kind());
-            assertEquals("real1", done.data().at("/silent/0").asText());
+            assertEquals("real1", done.data().at("/silent/0").asString());
             assertNull(stream.next());
         }
     }
@@ -297,7 +297,7 @@ class EventStreamTest {
             site.cluster.answers.completeExceptionally(new IllegalStateException("stopped"));
             Told error = stream.next();
             assertEquals("error", error.kind());
-            assertEquals("stopped", error.data().at("/error/message").asText());
+            assertEquals("stopped", error.data().at("/error/message").asString());
         }
     }
 
@@ -305,7 +305,7 @@ class EventStreamTest {
     void unknownKindsAreRefused() throws Exception {
         assertEquals(
                 "kind",
-                site.get("/v1/stream?kind=usr").json().at("/error/field").asText());
+                site.get("/v1/stream?kind=usr").json().at("/error/field").asString());
         assertNotEquals("", site.get("/v1/stream?kind=usr").message());
     }
 

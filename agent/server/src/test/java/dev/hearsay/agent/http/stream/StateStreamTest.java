@@ -49,8 +49,8 @@ class StateStreamTest {
             for (int i = 0; i < 5; i++) {
                 Sse.Told next = stream.next();
                 assertEquals("state", next.kind());
-                Instant.parse(next.data().get("at").asText());
-                Instant.parse(next.data().get("written").asText());
+                Instant.parse(next.data().get("at").asString());
+                Instant.parse(next.data().get("written").asString());
                 told.add(next.data().toString().replaceAll("\"(at|written)\":\"[^\"]*\",", ""));
             }
             assertEquals(
@@ -84,7 +84,7 @@ class StateStreamTest {
                 watcher.onChange(change(StateType.SET, "a/b"));
                 watcher.onProgress(10, 20, false);
                 watcher.onGap(7);
-                assertEquals("set", stream.next().data().get("type").asText());
+                assertEquals("set", stream.next().data().get("type").asString());
                 Sse.Told told = stream.next();
                 assertEquals("progress", told.kind());
                 assertEquals(
@@ -104,7 +104,7 @@ class StateStreamTest {
                 assertEquals(
                         "{\"lost\":1,\"reason\":\"resumed\"}",
                         stream.next().data().toString());
-                assertEquals("m1", stream.next().data().get("collection").asText());
+                assertEquals("m1", stream.next().data().get("collection").asString());
             }
             try (Sse stream = Sse.open(site.client, site.request("/v1/stream").header("Last-Event-ID", place))) {
                 assertEquals("{\"reason\":\"unknown\"}", stream.next().data().toString());
