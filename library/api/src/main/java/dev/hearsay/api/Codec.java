@@ -60,18 +60,22 @@ public interface Codec<V> {
     }
 
     /**
-     * Returns a codec for JSON in UTF-8. It uses Jackson 3, or else Jackson 2, which the application must bring. It ignores unknown fields,
-     * orders maps by key, and writes times in ISO 8601.
+     * Returns a codec for JSON in UTF-8. It needs Jackson 3.1 or later, which the application must bring. It ignores unknown fields,
+     * orders maps by key, and writes enum constants by name and times in ISO 8601. Of Jackson's modules, it uses only those for Kotlin,
+     * for Scala and for the data types of other libraries, such as Guava's.
      *
-     * @throws IllegalStateException without Jackson
+     * <p>It also reads what Hearsay 0.10.0 wrote with Jackson 2 or 3, and neither encodes nor decodes a class that it could misread,
+     * such as one with the {@code @JsonNaming} of Jackson 2. Because the two versions name the property of {@code getURL()} differently,
+     * it writes both {@code url} and {@code URL}.
+     *
+     * @throws IllegalStateException without Jackson 3. The message shows the mapper for an application that has Jackson 2.
      */
     static <V> Codec<V> json(Class<V> type) {
-        requireNonNull(type, "type is null");
-        return JacksonCodec.of(JacksonCodec.defaultMapper(), type);
+        return JacksonCodec.of(requireNonNull(type, "type is null"));
     }
 
     /**
-     * Returns a codec for JSON that uses the application's mapper.
+     * Returns a codec for JSON that uses the application's mapper, without changing it.
      *
      * @param mapper an {@code ObjectMapper} of Jackson 2 or 3
      * @param type the class of the values, or a generic type such as {@code new TypeReference<List<Order>>() {}.getType()}

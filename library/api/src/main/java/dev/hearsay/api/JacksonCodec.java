@@ -1,31 +1,43 @@
 package dev.hearsay.api;
 
-import static java.util.Objects.requireNonNull;
-
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Makes JSON codecs. Jackson 2 and 3 have the same methods in different packages, so reflection serves both, and the library needs neither
- * to compile or to run.
+ * Makes JSON codecs. This class loads without Jackson. It calls an application's mapper by reflection, because Jackson 2 and 3 have the
+ * same methods in different packages.
  */
 final class JacksonCodec {
     private static final String JACKSON_3 = "tools.jackson.databind.";
     private static final String JACKSON_2 = "com.fasterxml.jackson.databind.";
 
-    /** Setting a mapper up takes as long as hundreds of reads, and it caches what it learns about each class. */
-    private static final AtomicReference<@Nullable Object> DEFAULT_MAPPER = new AtomicReference<>();
+    private static final String NO_JACKSON_3 = """
+            Codec.json(Class) needs Jackson 3, which reads some values of Jackson 2 differently. If this application has \
+            used the codec with Jackson 2, pass this mapper to Codec.json(mapper, type). It reads and writes what Hearsay 0.10.0 did:
+
+                var mapper = com.fasterxml.jackson.databind.json.JsonMapper.builder()
+                        .findAndAddModules()
+                        .disable(com.fasterxml.jackson.databind.DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                        .enable(com.fasterxml.jackson.databind.DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                        .enable(com.fasterxml.jackson.databind.SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+                        .disable(com.fasterxml.jackson.databind.SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+                        .disable(com.fasterxml.jackson.databind.SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
+                        .build();
+
+            Otherwise add tools.jackson.core:jackson-databind, and on the module path 'requires tools.jackson.databind'.""";
 
     private JacksonCodec() {}
 
-    /** Returns the one mapper of all codecs that are given none. */
-    static Object defaultMapper() {
-        return requireNonNull(
-                DEFAULT_MAPPER.updateAndGet(made -> made == null ? newMapper(Codec.class.getClassLoader()) : made));
+    /** Returns a codec that uses the {@link DefaultJson default format}. */
+    static <V> Codec<V> of(Class<V> type) {
+        try {
+            Class.forName(JACKSON_3 + "ObjectMapper");
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException(NO_JACKSON_3, e);
+        }
+        return DefaultJson.codec(type);
     }
 
     /** Returns a codec that uses a mapper of either version. */
@@ -78,47 +90,5 @@ final class JacksonCodec {
             }
             throw e.getCause() instanceof Exception cause ? cause : e;
         }
-    }
-
-    /** Returns a new mapper of the latest Jackson that the loader has, set up so that both versions understand each other. */
-    static Object newMapper(ClassLoader loader) {
-        for (String jackson : List.of(JACKSON_3, JACKSON_2)) {
-            Class<?> mapper;
-            try {
-                mapper = loader.loadClass(jackson + "json.JsonMapper");
-            } catch (ClassNotFoundException absent) {
-                continue;
-            }
-            try {
-                Object builder = mapper.getMethod("builder").invoke(null);
-                builder.getClass().getMethod("findAndAddModules").invoke(builder);
-                // In a rolling upgrade, other members write more fields, or fewer.
-                Class<?> reading = loader.loadClass(jackson + "DeserializationFeature");
-                set(builder, reading, "FAIL_ON_UNKNOWN_PROPERTIES", false);
-                set(builder, reading, "FAIL_ON_NULL_FOR_PRIMITIVES", false);
-                set(builder, reading, "FAIL_ON_TRAILING_TOKENS", true);
-                Class<?> writing = loader.loadClass(jackson + "SerializationFeature");
-                set(builder, writing, "ORDER_MAP_ENTRIES_BY_KEYS", true);
-                if (jackson.equals(JACKSON_2)) {
-                    set(builder, writing, "WRITE_DATES_AS_TIMESTAMPS", false);
-                    set(builder, writing, "WRITE_DURATIONS_AS_TIMESTAMPS", false);
-                }
-                return builder.getClass().getMethod("build").invoke(builder);
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException(
-                        "cannot set up " + mapper.getName() + ": pass a mapper to Codec.json", e);
-            }
-        }
-        throw new IllegalStateException(
-                "Codec.json needs Jackson: add tools.jackson.core:jackson-databind or"
-                        + " com.fasterxml.jackson.core:jackson-databind, or use Codec.of with another library."
-                        + " On the module path, add 'requires tools.jackson.databind' or 'requires com.fasterxml.jackson.databind'");
-    }
-
-    private static void set(Object builder, Class<?> features, String name, boolean on)
-            throws ReflectiveOperationException {
-        builder.getClass()
-                .getMethod("configure", features, boolean.class)
-                .invoke(builder, features.getField(name).get(null), on);
     }
 }

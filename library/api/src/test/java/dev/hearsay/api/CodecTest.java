@@ -3,7 +3,6 @@ package dev.hearsay.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +10,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import java.io.IOException;
+import java.time.Month;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,11 +40,6 @@ class CodecTest {
                 assertThrows(IllegalArgumentException.class, () -> broken.decode(new byte[3]))
                         .getCause());
         assertThrows(IllegalArgumentException.class, () -> broken.encode("text"));
-    }
-
-    @Test
-    void theDefaultMapperIsSetUpOnce() {
-        assertSame(JacksonCodec.defaultMapper(), JacksonCodec.defaultMapper());
     }
 
     @Test
@@ -88,9 +83,9 @@ class CodecTest {
     }
 
     @Test
-    void withoutJacksonTheMessageNamesTheDependency() {
-        IllegalStateException refused = assertThrows(
-                IllegalStateException.class, () -> JacksonCodec.newMapper(ClassLoader.getPlatformClassLoader()));
-        assertTrue(refused.getMessage().contains("jackson-databind"), refused::getMessage);
+    void theApplicationsMapperOfJackson3KeepsItsOwnFormat() {
+        Codec<Month> months = Codec.json(new tools.jackson.databind.json.JsonMapper(), Month.class);
+        assertEquals("3", new String(months.encode(Month.MARCH), UTF_8));
+        assertEquals(Month.MARCH, months.decode(months.encode(Month.MARCH)));
     }
 }

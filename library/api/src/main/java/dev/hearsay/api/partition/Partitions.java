@@ -23,7 +23,7 @@ import java.util.function.IntFunction;
  *
  * <pre>{@code
  * Map<Integer, Long> hits = new ConcurrentHashMap<>();
- * Codec<Long> number = Codec.json(Long.class); // needs Jackson
+ * Codec<Long> number = Codec.json(Long.class); // needs Jackson 3
  * RequestType<Long, Long> add = RequestType.of("add", number, number);
  * Partitions partitions = cluster.partitions()
  *         .amongHolders()
