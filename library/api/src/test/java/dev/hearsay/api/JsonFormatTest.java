@@ -87,8 +87,8 @@ class JsonFormatTest {
     }
 
     static Stream<Sample> samples() throws IOException {
-        List<String> jackson2 = lines("jackson2.txt");
-        List<String> jackson3 = lines("jackson3.txt");
+        List<String> jackson2 = lines("json-0.10.0/jackson2.txt");
+        List<String> jackson3 = lines("json-0.10.0/jackson3.txt");
         return JsonSamples.all().stream().map(value -> {
             String name = value.getClass().getSimpleName();
             return new Sample(name, value, json(jackson2, name), json(jackson3, name));
@@ -118,6 +118,15 @@ class JsonFormatTest {
         if (!STAYS_LOST.contains(sample.name())) {
             assertEquals(sample.value(), read(sample.codec(), sample.jackson3()));
         }
+    }
+
+    /** State files hold these bytes, so every later release has to read them. */
+    @ParameterizedTest
+    @MethodSource("samples")
+    void theFormatIsThatOfTheStoredSamples(Sample sample) throws IOException {
+        String stored = json(lines("json-0.11.0/values.txt"), sample.name());
+        assertEquals(stored, write(sample.codec(), sample.value()));
+        assertEquals(sample.value(), read(sample.codec(), stored));
     }
 
     /** A set finds an element in other bytes by decoding and encoding them. */
@@ -340,7 +349,7 @@ class JsonFormatTest {
     }
 
     private static List<String> lines(String file) throws IOException {
-        try (InputStream in = JsonFormatTest.class.getResourceAsStream("/json-0.10.0/" + file)) {
+        try (InputStream in = JsonFormatTest.class.getResourceAsStream("/" + file)) {
             return new String(in.readAllBytes(), UTF_8).lines().toList();
         }
     }
