@@ -109,7 +109,7 @@ final class StateScript {
             case "their-summary" -> {
                 long sum = node.state().sum() + (w.get(1).equals("same") ? 0 : 1);
                 yield new StateFrame.Summary(
-                        9, false, sum, node.state().entries().size(), settled(node, now), 0);
+                        9, false, sum, node.state().entries().size(), settled(node, now), 0, StateFrame.Stay.UNKNOWN);
             }
             case "says-same" ->
                 new StateFrame.Summary(
@@ -118,7 +118,8 @@ final class StateScript {
                         node.state().sum(),
                         node.state().entries().size(),
                         settled(node, now),
-                        0);
+                        0,
+                        StateFrame.Stay.UNKNOWN);
             case "their-cells" -> cells(node, (int) number(w, 1), now);
             default -> null;
         };
@@ -138,7 +139,8 @@ final class StateScript {
             }
         }
         entries.forEach(entry -> sketch.add(entry.hash()));
-        return new StateFrame.Cells(number, entries.size(), settled(node, now), sketch.cells(CELLS));
+        return new StateFrame.Cells(
+                number, entries.size(), settled(node, now), sketch.cells(CELLS), StateFrame.Stay.UNKNOWN);
     }
 
     private static StateFrame.Settled settled(Node node, long now) {

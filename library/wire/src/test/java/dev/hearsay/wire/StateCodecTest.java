@@ -18,6 +18,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is said about shared state: extension frames of version 1 and kind 5, as library/wire/design/wire-format.md describes them. */
 class StateCodecTest {
@@ -82,7 +84,20 @@ class StateCodecTest {
     void a_summary_is_its_number_the_sum_the_count_and_what_may_be_forgotten() throws WireException {
         golden(
                 "03" + "01" + "0a0b0c0d" + "0102030405060708" + "ac02" + SETTLED_HEX + "901c",
-                new StateFrame.Summary(0x0A0B0C0D, true, 0x0102030405060708L, 300, SETTLED, 3600));
+                new StateFrame.Summary(
+                        0x0A0B0C0D, true, 0x0102030405060708L, 300, SETTLED, 3600, StateFrame.Stay.UNKNOWN));
+    }
+
+    /** 0.10.0 takes any first byte above 0 for an answer, and skips what follows the cells. */
+    @ParameterizedTest
+    @CsvSource({"STAYS, 02", "LEAVES, 03"})
+    void an_answer_says_whether_its_sender_stays(StateFrame.Stay stay, String code) throws WireException {
+        golden(
+                "03" + code + "00000001" + "0000000000000002" + "03" + SETTLED_HEX + "00",
+                new StateFrame.Summary(1, true, 2, 3, SETTLED, 0, stay));
+        golden(
+                "05" + "00000001" + "02" + SETTLED_HEX + "00" + code,
+                new StateFrame.Cells(1, 2, SETTLED, List.of(), stay));
     }
 
     @Test
@@ -90,7 +105,8 @@ class StateCodecTest {
         // At the default limits: 4 of user message and extension frame, 2 + 4 + 8 + 3 + 22 + 2 of summary, 5 of
         // checksum.
         StateFrame.Settled most = new StateFrame.Settled(-1, (1L << 48) - 1);
-        Message summary = new Message.State(new StateFrame.Summary(-1, true, -1, 1_100_000, most, 3600));
+        Message summary =
+                new Message.State(new StateFrame.Summary(-1, true, -1, 1_100_000, most, 3600, StateFrame.Stay.UNKNOWN));
         assertEquals(50, packets.encode(summary, true).length);
     }
 
@@ -111,7 +127,8 @@ class StateCodecTest {
                         List.of(
                                 new StateFrame.Cell(1, 2, 1),
                                 new StateFrame.Cell(-1, -1, -1),
-                                new StateFrame.Cell(0, 0, Integer.MIN_VALUE))));
+                                new StateFrame.Cell(0, 0, Integer.MIN_VALUE)),
+                        StateFrame.Stay.UNKNOWN));
     }
 
     @Test

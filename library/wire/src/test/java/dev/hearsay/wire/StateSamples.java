@@ -35,8 +35,16 @@ final class StateSamples {
     }
 
     private static Arbitrary<StateFrame> summaries() {
-        return Combinators.combine(Arbitraries.integers(), flags(), Arbitraries.longs(), counts(), settled(), counts())
-                .as(StateFrame.Summary::new);
+        return Combinators.combine(
+                        Arbitraries.integers(),
+                        flags(),
+                        Arbitraries.longs(),
+                        counts(),
+                        settled(),
+                        counts(),
+                        Arbitraries.of(StateFrame.Stay.class))
+                .as((number, answer, sum, count, settled, steady, stay) -> new StateFrame.Summary(
+                        number, answer, sum, count, settled, steady, answer ? stay : StateFrame.Stay.UNKNOWN));
     }
 
     private static Arbitrary<StateFrame> moreCells() {
@@ -49,7 +57,8 @@ final class StateSamples {
                 .as(StateFrame.Cell::new)
                 .list()
                 .ofMaxSize(30);
-        return Combinators.combine(Arbitraries.integers(), counts(), settled(), cells)
+        return Combinators.combine(
+                        Arbitraries.integers(), counts(), settled(), cells, Arbitraries.just(StateFrame.Stay.UNKNOWN))
                 .as(StateFrame.Cells::new);
     }
 

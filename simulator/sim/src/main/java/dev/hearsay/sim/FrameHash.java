@@ -35,6 +35,7 @@ public final class FrameHash {
                         .number(summary.count())
                         .settled(summary.settled())
                         .number(summary.steadySeconds())
+                        .number(summary.stay().ordinal())
                         .hash;
             case StateFrame.MoreCells more ->
                 new FrameHash(5).number(more.number()).number(more.count()).hash;
@@ -43,7 +44,7 @@ public final class FrameHash {
                 for (StateFrame.Cell cell : cells.cells()) {
                     all.number(cell.sum()).number(cell.check()).number(cell.count());
                 }
-                yield all.settled(cells.settled()).hash;
+                yield all.settled(cells.settled()).number(cells.stay().ordinal()).hash;
             }
             case StateFrame.FetchAll fetch -> {
                 EntryId after = fetch.after();

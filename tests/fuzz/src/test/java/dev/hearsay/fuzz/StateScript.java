@@ -51,11 +51,18 @@ final class StateScript {
         return switch (input.choice(13)) {
             case 0, 1, 2 -> new StateFrame.News(pushed(), hashes(), hashes());
             case 3 -> new StateFrame.Want(hashes());
-            case 4 -> new StateFrame.Summary(input.choice(4), input.choice(2) == 0, hash(), number(), settled(), 0);
+            case 4 -> summary(input.choice(4), input.choice(2) == 0);
             case 5 -> new StateFrame.MoreCells(input.choice(4), number());
-            case 6, 7 -> new StateFrame.Cells(input.choice(4), number(), settled(), cells());
+            case 6, 7 -> new StateFrame.Cells(input.choice(4), number(), settled(), cells(), stay());
             case 12 ->
-                new StateFrame.Summary(input.choice(4), false, hash(), number(), settled(), Math.max(0, number()));
+                new StateFrame.Summary(
+                        input.choice(4),
+                        false,
+                        hash(),
+                        number(),
+                        settled(),
+                        Math.max(0, number()),
+                        StateFrame.Stay.UNKNOWN);
             case 8 -> {
                 Entry after = known();
                 yield new StateFrame.FetchAll(after == null ? null : after.id());
@@ -157,6 +164,15 @@ final class StateScript {
         return table.isEmpty()
                 ? null
                 : table.values().stream().skip(index % table.size()).findFirst().orElse(null);
+    }
+
+    private StateFrame summary(int number, boolean answer) {
+        return new StateFrame.Summary(
+                number, answer, hash(), number(), settled(), 0, answer ? stay() : StateFrame.Stay.UNKNOWN);
+    }
+
+    private StateFrame.Stay stay() {
+        return StateFrame.Stay.values()[input.choice(StateFrame.Stay.values().length)];
     }
 
     private StateFrame.Settled settled() {

@@ -53,9 +53,19 @@ public sealed interface StateFrame {
      * @param count of entries
      * @param settled the sender's horizon and clock
      * @param steadySeconds for how long that clock has been the pool's time without a jump, as far as the sender knows
+     * @param stay in an answer, whether the sender stays
      */
-    record Summary(int number, boolean answer, long sum, int count, Settled settled, int steadySeconds)
+    record Summary(int number, boolean answer, long sum, int count, Settled settled, int steadySeconds, Stay stay)
             implements StateFrame {}
+
+    /** Whether the sender of an answer can be the asker's successor. If it lacks nothing, that answer is the handoff's receipt. */
+    enum Stay {
+        /** The frame is no answer in a packet, or comes from a member of 0.10.0. */
+        UNKNOWN,
+        STAYS,
+        /** The sender has begun its own handoff. */
+        LEAVES
+    }
 
     /**
      * Which tombstones a node has dropped, and by which clock.
@@ -77,8 +87,9 @@ public sealed interface StateFrame {
      * @param count of the sender's entries
      * @param settled see {@link Summary}
      * @param cells from the first on; none if the difference is too large for them, or the sender is busy fetching
+     * @param stay see {@link Summary}
      */
-    record Cells(int number, int count, Settled settled, List<Cell> cells) implements StateFrame {}
+    record Cells(int number, int count, Settled settled, List<Cell> cells, Stay stay) implements StateFrame {}
 
     /**
      * A cell of a sketch.

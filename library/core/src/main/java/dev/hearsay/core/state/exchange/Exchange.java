@@ -13,6 +13,7 @@ import dev.hearsay.core.state.HybridClock;
 import dev.hearsay.core.state.Sketch;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateFrame;
+import dev.hearsay.core.state.StateFrame.Stay;
 import dev.hearsay.core.state.merge.OldFile;
 import dev.hearsay.core.state.spread.Partners;
 import dev.hearsay.core.state.table.StateTable;
@@ -49,7 +50,7 @@ public final class Exchange {
          * @param missing the entries that the member lacks; null if they are too many to list
          * @param count how many entries the member has
          */
-        void onCompared(@Nullable List<Entry> missing, int count, long now, Outbox out);
+        void onCompared(@Nullable List<Entry> missing, int count, Stay stay, long now, Outbox out);
     }
 
     private final ExchangeContext context;
@@ -158,7 +159,7 @@ public final class Exchange {
     public void pollClocks(long now, Outbox out) {
         List<Member> voters = context.time().poll(now);
         if (!voters.isEmpty()) {
-            context.sending().packet(voters, context.summary(0, false, now), out);
+            context.sending().packet(voters, context.summary(0, Stay.UNKNOWN, now), out);
         }
     }
 
@@ -266,7 +267,7 @@ public final class Exchange {
         pace.onBegin(now);
         oldFile.onExchangeBegun();
         counters.count(Counter.STATE_EXCHANGES);
-        context.sending().packet(with.address(), context.summary(begun.number, false, now), out);
+        context.sending().packet(with.address(), context.summary(begun.number, Stay.UNKNOWN, now), out);
         return begun;
     }
 
@@ -309,7 +310,7 @@ public final class Exchange {
         Inspection waiting = inspection;
         caughtUp(running, now, out);
         if (waiting != null) {
-            waiting.onCompared(List.of(), summary.count(), now, out);
+            waiting.onCompared(List.of(), summary.count(), summary.stay(), now, out);
         }
     }
 
@@ -360,7 +361,7 @@ public final class Exchange {
             context.unreplicated().onDifference(difference.here(), difference.there());
             if (inspection != null) {
                 close();
-                inspection.onCompared(onlyHere, cells.count(), now, out);
+                inspection.onCompared(onlyHere, cells.count(), cells.stay(), now, out);
             } else {
                 List<Long> onlyThere = difference.there();
                 surplus = new Surplus(context, running.with, onlyHere);
@@ -383,7 +384,7 @@ public final class Exchange {
     private void fetchAll(Comparison running, int count, long now, Outbox out) {
         if (inspection != null) {
             close();
-            inspection.onCompared(null, count, now, out);
+            inspection.onCompared(null, count, Stay.UNKNOWN, now, out);
         } else if (pauses(now)) {
             close();
         } else {

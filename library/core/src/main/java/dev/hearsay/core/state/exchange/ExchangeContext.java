@@ -28,14 +28,15 @@ public record ExchangeContext(
         PoolTime time,
         TombstoneCollector tombstones,
         Push offers) {
-    /** Returns a summary of this node's state. */
-    StateFrame.Summary summary(int number, boolean answer, long now) {
+    /** Returns a summary of this node's state. It is an answer if it says whether this node stays. */
+    StateFrame.Summary summary(int number, StateFrame.Stay stay, long now) {
         return new StateFrame.Summary(
                 number,
-                answer,
+                stay != StateFrame.Stay.UNKNOWN,
                 state.table().sum(),
                 state.table().size(),
                 tombstones.settled(now),
-                tombstones.steadySeconds(now));
+                tombstones.steadySeconds(now),
+                stay);
     }
 }

@@ -9,6 +9,7 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.StateFrame;
+import dev.hearsay.core.state.StateFrame.Stay;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.merge.Chunks;
 import dev.hearsay.core.state.merge.UnreplicatedWrites;
@@ -29,6 +30,10 @@ import org.jspecify.annotations.Nullable;
  * left. So the node compares with one member, and offers it what it lacks, chunk by chunk. The reply to the last offer
  * is the receipt. A member that is leaving itself, or has no room, says so in its reply, and the node turns to another.
  * So it does after a silence, and prefers one that it has just heard from. If a silent member has restarted at another address, the new process is asked.
+ *
+ * <p>Usually the member lacks nothing, and its answer to the comparison, which says whether it stays, is the receipt. That
+ * answer is a packet, which a busy member reads first. An offer would wait for seconds behind the joins of a rolling update,
+ * in which every other member that is asked is leaving too.
  *
  * <p>If the difference is too large to be listed, the node offers its own unconfirmed writes. A member that is far
  * behind fetches the rest by itself, and the node waits while that makes progress. One that has more entries, or
@@ -313,7 +318,7 @@ public final class StateHandoff {
         return partners.pickSuccessor(unfit);
     }
 
-    private void onCompared(@Nullable List<Entry> missing, int count, long now, Outbox out) {
+    private void onCompared(@Nullable List<Entry> missing, int count, Stay stay, long now, Outbox out) {
         if (step != Step.COMPARING || successor == null) {
             return;
         }
@@ -324,7 +329,11 @@ public final class StateHandoff {
                     .filter(entry -> !unreplicated.entries().contains(entry))
                     .forEach(lacking::add);
         }
-        if (whole || !lacking.isEmpty()) {
+        if (whole && lacking.isEmpty() && stay == Stay.STAYS) {
+            onTaken(now, out);
+        } else if (whole && lacking.isEmpty() && stay == Stay.LEAVES) {
+            onDeclined(now, out);
+        } else if (whole || !lacking.isEmpty()) {
             step = Step.OFFERING;
             push.begin(successor.address(), lacking, false);
             push.sendNext(isTransferring() ? Chunks.BYTES : FIRST_OFFER_BYTES, out);
@@ -340,16 +349,18 @@ public final class StateHandoff {
         switch (outcome) {
             // The next tick tries again.
             case FAILED -> step = Step.COMPARING;
-            case DECLINED -> {
-                unfit.add(requireNonNull(successor).name());
-                compare(now, out);
-            }
+            case DECLINED -> onDeclined(now, out);
             case TAKEN -> {
                 offered.forEach(unreplicated::remove);
                 onTaken(now, out);
             }
             case UNRELATED -> {}
         }
+    }
+
+    private void onDeclined(long now, Outbox out) {
+        unfit.add(requireNonNull(successor).name());
+        compare(now, out);
     }
 
     private void onTaken(long now, Outbox out) {
