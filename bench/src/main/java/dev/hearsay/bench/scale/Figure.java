@@ -38,7 +38,7 @@ enum Figure {
             Stream.of(values()).filter(figure -> Double.isFinite(figure.bound)).toList();
 
     /** The bounds that also hold on real sockets. Late members send more, so their traffic depends on the machine. */
-    static final List<Figure> REAL_BOUNDS = List.of(UPDATE_MISSING_WRITES);
+    static final List<Figure> REAL_BOUNDS = List.of(UPDATE_MISSING_WRITES, UPDATE_LOSS_REPORTS, FALSE_FAILURES);
 
     final String title;
     final double bound;

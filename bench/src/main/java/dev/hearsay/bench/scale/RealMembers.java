@@ -6,13 +6,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Hearsay's members on real sockets. They share {@value #JVMS} JVMs, because a JVM for each would not fit on one machine. */
+/** Hearsay's members on real sockets. They share a few JVMs, because a JVM for each would not fit on one machine. */
 final class RealMembers extends ProcessTestbed {
-    private static final int JVMS = 4;
     private static final int BASE_HEAP_MB = 96;
     private static final int HEAP_MB_PER_MEMBER = 3;
 
     private final int size;
+    private final int jvms;
+    private final List<String> jvmFlags;
     private final List<Host> hosts = new ArrayList<>();
 
     /** The driver's end of a {@link MemberHost}. */
@@ -31,29 +32,41 @@ final class RealMembers extends ProcessTestbed {
         }
     }
 
-    RealMembers(int size) {
+    private RealMembers(int size, int jvms, List<String> jvmFlags) {
         this.size = size;
+        this.jvms = jvms;
+        this.jvmFlags = jvmFlags;
+    }
+
+    /** Runs the members as users do, with both compilers. */
+    static RealMembers toMeasure(int size) {
+        return new RealMembers(size, 4, List.of());
+    }
+
+    /** Runs them without the optimizing compiler, which would take half of a small machine's time in each JVM. */
+    static RealMembers toCheck(int size) {
+        return new RealMembers(size, 2, List.of("-XX:TieredStopAtLevel=1"));
     }
 
     @Override
     public void start(int member) throws IOException {
-        if (member < JVMS) {
-            hosts.add(startHost(size / JVMS));
+        if (member < jvms) {
+            hosts.add(startHost(size / jvms));
         }
-        Host host = Role.of(member, size) == Role.VICTIM ? startHost(1) : hosts.get(member % JVMS);
+        Host host = Role.of(member, size) == Role.VICTIM ? startHost(1) : hosts.get(member % jvms);
         host.tell("start " + member);
     }
 
     @Override
     public void shutDown(int member) throws IOException {
-        hosts.get(member % JVMS).tell("shut-down " + member);
+        hosts.get(member % jvms).tell("shut-down " + member);
     }
 
     private Host startHost(int members) throws IOException {
         int heap = BASE_HEAP_MB + HEAP_MB_PER_MEMBER * members;
-        return new Host(run(
-                LoopbackAgent.java(heap, MemberHost.class.getName(), String.valueOf(size)),
-                ProcessBuilder.Redirect.PIPE));
+        List<String> command = LoopbackAgent.java(heap, MemberHost.class.getName(), String.valueOf(size));
+        command.addAll(1, jvmFlags);
+        return new Host(run(command, ProcessBuilder.Redirect.PIPE));
     }
 
     @Override
@@ -80,7 +93,7 @@ final class RealMembers extends ProcessTestbed {
 
     @Override
     public long send(News news, int member, String name) throws IOException {
-        return Long.parseLong(hosts.get(member % JVMS).ask("send " + news + " " + member + " " + name));
+        return Long.parseLong(hosts.get(member % jvms).ask("send " + news + " " + member + " " + name));
     }
 
     @Override

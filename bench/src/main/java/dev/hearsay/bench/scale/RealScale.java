@@ -56,37 +56,44 @@ public final class RealScale {
         }
         Map<String, Map<Figure, List<Double>>> columns = new LinkedHashMap<>();
         for (String name : words.isEmpty() ? List.of("real", "simulated") : words) {
-            columns.put(name, measure(name, size, part));
+            columns.put(name, measure(name, testbed(name, size), size, part));
         }
         print(size, columns);
     }
 
-    private static Map<Figure, List<Double>> measure(String name, int size, Part part) throws Exception {
-        System.out.println(name + ", " + size + " members");
-        RunningMembers.clear();
-        try (Testbed testbed = switch (name) {
-            case "real" -> new RealMembers(size);
+    private static Testbed testbed(String name, int size) throws Exception {
+        return switch (name) {
+            case "real" -> RealMembers.toMeasure(size);
             case "simulated" -> new SimulatedMembers(size);
             default -> new SerfAgents(size);
-        }) {
+        };
+    }
+
+    private static Map<Figure, List<Double>> measure(String name, Testbed testbed, int size, Part part)
+            throws Exception {
+        System.out.println(name + ", " + size + " members");
+        try (testbed) {
+            RunningMembers.clear();
             return Experiment.run(testbed, size, part);
         }
     }
 
     private static boolean check() throws Exception {
-        List<String> excesses = new ArrayList<>(excesses("simulated", Figure.SIMULATED_BOUNDS));
-        excesses.addAll(excesses("real", Figure.REAL_BOUNDS));
+        int size = Figure.BOUNDED_MEMBERS;
+        List<String> excesses =
+                new ArrayList<>(excesses("simulated", new SimulatedMembers(size), Figure.SIMULATED_BOUNDS));
+        excesses.addAll(excesses("real", RealMembers.toCheck(size), Figure.REAL_BOUNDS));
         System.out.println(excesses.isEmpty() ? "All counts are within their bounds." : String.join("\n", excesses));
         return excesses.isEmpty();
     }
 
-    private static List<String> excesses(String testbed, List<Figure> bounded) throws Exception {
-        Map<Figure, List<Double>> figures = measure(testbed, Figure.BOUNDED_MEMBERS, Part.ALL);
+    private static List<String> excesses(String name, Testbed testbed, List<Figure> bounded) throws Exception {
+        Map<Figure, List<Double>> figures = measure(name, testbed, Figure.BOUNDED_MEMBERS, Part.ALL);
         List<String> excesses = new ArrayList<>();
         for (Figure figure : bounded) {
             double value = Collections.max(requireNonNull(figures.get(figure), figure.title));
             if (value > figure.bound) {
-                excesses.add(testbed + ", " + figure.title + ": " + Spread.number(value) + " exceeds " + figure.bound);
+                excesses.add(name + ", " + figure.title + ": " + Spread.number(value) + " exceeds " + figure.bound);
             }
         }
         return excesses;
