@@ -90,10 +90,15 @@ final class Sample {
         return true;
     }
 
-    /** Returns whether none of the members that this one may ask has changed since the draw. */
+    /** Returns whether all processes that this member may ask still run. Each announces its readiness, which changes no draw. */
     private boolean isCurrent() {
-        return withNeighbor(members)
-                .allMatch(member -> member.equals(context.loop().member(member.name())));
+        return withNeighbor(members).allMatch(drawn -> {
+            Member listed = context.loop().member(drawn.name());
+            return listed != null
+                    && listed.state().live()
+                    && listed.address().equals(drawn.address())
+                    && !context.feature(NodePresence.class).hasRestarted(drawn);
+        });
     }
 
     Stream<Member> withNeighbor(List<Member> some) {
