@@ -330,6 +330,7 @@
                   <skip>${variants.skip}</skip>
                   <includes>
                     <include>**/TransportTest.java</include>
+                    <include>**/PacketsFirstTest.java</include>
                     <include>**/PacketSocketTest.java</include>
                     <include>**/LifecycleTest.java</include>
                     <include>**/JoinTest.java</include>

@@ -55,7 +55,7 @@ class LocalHealthTest {
     }
 
     private void late(long atMillis, long lagMillis) {
-        health.report(new Load(lagMillis * MS, 0, 0), START + atMillis * MS, out);
+        health.report(new Load(lagMillis * MS, 0, 0, false), START + atMillis * MS, out);
     }
 
     private boolean away(long atMillis) {
@@ -75,9 +75,25 @@ class LocalHealthTest {
     @CsvSource({"0,0", "255,0", "256,1", "511,1", "512,2", "1023,2", "1024,3"})
     void the_score_follows_the_unsent_bytes_as_the_table_says(long kib, int floor) {
         assertEquals(floor, LocalHealth.floorOfUnsent(kib << 10));
-        health.report(new Load(0, 0, kib << 10), START, out);
+        health.report(new Load(0, 0, kib << 10, false), START, out);
         assertEquals(floor, health.score());
         assertFalse(away(1));
+    }
+
+    /** The node runs every 100 ms for a second, and then not for the gap. Its timers are 2 s late throughout. */
+    @ParameterizedTest
+    @CsvSource({"true,100,false", "true,249,false", "true,250,true", "false,100,true"})
+    void a_busy_node_that_has_read_its_packets_was_away_only_while_it_did_not_run(
+            boolean hasReadPackets, long gapMillis, boolean away) {
+        late(0, 0);
+        for (long at = 100; at <= 1000; at += 100) {
+            health.report(new Load(2000 * MS, 0, 0, hasReadPackets), START + at * MS, out);
+        }
+        long now = START + (1000 + gapMillis) * MS;
+        health.report(new Load(2000 * MS, 0, 0, hasReadPackets), now, out);
+
+        assertEquals(away, health.away(now - 2000 * MS, now, out));
+        assertEquals(3, health.score());
     }
 
     @Test
@@ -130,7 +146,7 @@ class LocalHealthTest {
     void nothing_follows_from_a_measure_if_it_is_switched_off() {
         LocalHealth off =
                 new LocalHealth(Config.lan().toBuilder().measuredHealth(false).build(), counters);
-        off.report(new Load(9_000 * MS, 0, 9 << 20), START, out);
+        off.report(new Load(9_000 * MS, 0, 9 << 20, false), START, out);
         assertFalse(off.away(START - 9_000 * MS, START, out));
         assertEquals(0, off.score());
         assertEquals(List.of(), out.events);

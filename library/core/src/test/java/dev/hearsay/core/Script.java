@@ -155,7 +155,10 @@ final class Script {
             case "counted" -> printed.add(Long.toString(node.counters().get(Counter.valueOf(w.get(1)))));
             case "send-fail" -> node.onSendFailed(address(w.get(1)), now, out);
             case "load" ->
-                node.onLoad(new Load(number(w, 1) * 1_000_000, number(w, 2) * 1_000_000, number(w, 3) << 10), now, out);
+                node.onLoad(
+                        new Load(number(w, 1) * 1_000_000, number(w, 2) * 1_000_000, number(w, 3) << 10, false),
+                        now,
+                        out);
             case "members" -> printed.addAll(members());
             case "health" ->
                 printed.add("health " + node.vitals().health() + " "

@@ -45,8 +45,9 @@ final class LoadMeter {
      *
      * @param lag how overdue the alarm is, or for how long packets could not leave; 0 for neither
      * @param unsentBytes what the kernel has not taken
+     * @param hasReadPackets see {@link Load}
      */
-    @Nullable Load measure(long lag, long unsentBytes, long now) {
+    @Nullable Load measure(long lag, long unsentBytes, boolean hasReadPackets, long now) {
         worst = Math.max(worst, lag);
         if (lag < AT_ONCE_NANOS && now - reportedAt < REPORT_NANOS) {
             return null;
@@ -55,7 +56,7 @@ final class LoadMeter {
         long collecting = total.nanos() - collected.nanos();
         // The longest collection took at least the mean.
         long mean = collecting / Math.max(1, total.count() - collected.count());
-        Load load = new Load(Math.max(worst, mean), collecting, unsentBytes);
+        Load load = new Load(Math.max(worst, mean), collecting, unsentBytes, hasReadPackets);
         if (load.lagNanos() >= AT_ONCE_NANOS) {
             waryUntil = now + WARY_NANOS;
         }

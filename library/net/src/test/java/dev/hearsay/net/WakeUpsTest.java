@@ -114,7 +114,7 @@ class WakeUpsTest {
     @Test
     void a_node_that_was_late_watches_for_a_while() {
         startWithPeer();
-        assertEquals(new Load(60 * MILLI, 0, 0), meter.measure(60 * MILLI, 0, now));
+        assertEquals(new Load(60 * MILLI, 0, 0, false), meter.measure(60 * MILLI, 0, false, now));
         assertTrue(wakeUps(11, true) >= 100);
         assertEquals(60, wakeUps(60, true));
     }
@@ -122,9 +122,9 @@ class WakeUpsTest {
     @Test
     void a_long_collection_between_wake_ups_is_lag_and_many_short_ones_are_not() {
         collected = new GcTime.Total(1, 400 * MILLI);
-        assertEquals(new Load(400 * MILLI, 400 * MILLI, 0), meter.measure(0, 0, SECOND));
+        assertEquals(new Load(400 * MILLI, 400 * MILLI, 0, false), meter.measure(0, 0, false, SECOND));
         collected = new GcTime.Total(101, 800 * MILLI);
-        assertEquals(new Load(4 * MILLI, 400 * MILLI, 0), meter.measure(0, 0, 2 * SECOND));
+        assertEquals(new Load(4 * MILLI, 400 * MILLI, 0, false), meter.measure(0, 0, false, 2 * SECOND));
     }
 
     @Test

@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimNode {
     /**
-     * The number of packets that a paused process's socket buffers before it drops more. This approximates Linux's
-     * default of 208 KiB at up to 2 KiB per packet.
+     * The number of packets that the socket of a paused or slow process buffers before it drops more. By default, Linux grants
+     * the real driver at most 416 KiB, of which a small packet takes 832 bytes.
      */
-    public static final int SOCKET_PACKETS = 128;
+    public static final int SOCKET_PACKETS = 512;
 
-    /** Packets that a driver reads before it turns to the timers that are due, as Netty's event loop does. */
-    static final int PACKETS_BEFORE_TIMERS = 16;
+    /** The most packets that a driver reads in a row, as the real one does. */
+    static final int READ_BATCH = 64;
 
     private static final int SHOWN_MEMBERS = 5;
 

@@ -76,16 +76,16 @@ class SlowTest {
         Simulation sim =
                 Simulation.of(2).network(Network.fixed(Duration.ofMillis(1))).start();
         sim.run(Duration.ofMillis(1_050)).slow(0, Duration.ofSeconds(1));
-        for (int i = 0; i < 200; i++) {
+        for (int i = 0; i < 600; i++) {
             Parcels.send(sim, 1, 0, 100);
         }
         sim.run(Duration.ofMillis(1));
         // One is at hand, which may be a timer.
-        assertEquals(200 - SimNode.SOCKET_PACKETS, (double) sim.totals().packetsOverflowed(), 1);
+        assertEquals(600 - SimNode.SOCKET_PACKETS, (double) sim.totals().packetsOverflowed(), 1);
         long before = sim.node(0).packetsReceived();
         sim.slow(0, Duration.ZERO);
         assertEquals(SimNode.SOCKET_PACKETS, (double) sim.node(0).packetsReceived() - before, 1);
-        assertEquals(200, sim.node(0).packetsReceived() + sim.totals().packetsOverflowed());
+        assertEquals(600, sim.node(0).packetsReceived() + sim.totals().packetsOverflowed());
         assertEquals(0, sim.node(0).inputsWaiting());
     }
 

@@ -39,7 +39,9 @@ class MassStartTest {
     }
 
     /** 50 ms for an input is a member's share of two cores among 1,000. */
-    @Seeded(8)
+    @Seeded(
+            value = 8,
+            always = {102, 109})
     void membersThatAreShortOfProcessorTimeAllBecomeReady(long seed) {
         try (SimulatedClusters pool = SimulatedClusters.of(MEMBERS)
                 .seed(seed)
