@@ -41,14 +41,14 @@ class PacketsFirstTest {
                     peers.start(Nodes.builder("peer").config(Config.lan()).transport(transport));
             Nodes.join(peer, seed);
             CompletableFuture<Integer> connected = joinsUntil(seed, false, "first");
-            peer.event("first", new byte[0]);
+            var _ = peer.event("first", new byte[0]);
             connected.get(30, SECONDS);
 
             CompletableFuture<Integer> sent = joinsUntil(peer, true, "second");
             CompletableFuture<Integer> read = joinsUntil(seed, false, "second");
             duringJoin = () -> {
                 if (joins.incrementAndGet() == JOIN_WITH_PACKET) {
-                    peer.event("second", new byte[0]);
+                    var _ = peer.event("second", new byte[0]);
                     sent.orTimeout(30, SECONDS).join();
                     // The peer flushes its packets at the end of that turn.
                     peers.loop().submit(() -> {}).syncUninterruptibly();

@@ -180,7 +180,7 @@ class OverloadTest {
                 Cluster member = sim.cluster(node);
                 verdicts.running.remove(sim.name(node));
                 var _ = sim.terminate(node).thenRun(() -> {
-                    running.remove((Integer) node);
+                    running.removeIf(each -> each == node);
                     member.gracefulLeave()
                             .report()
                             .filter(ShutdownReport::lostData)

@@ -348,7 +348,7 @@ class ClusterMergesTest implements OneSeed {
             Address member = pool.simulation().node(0).address();
             for (int length = 1; length <= 120; length++) {
                 String name = "x".repeat(length);
-                pool.cluster(0).event("e", new byte[0]);
+                var _ = pool.cluster(0).event("e", new byte[0]);
                 pool.simulation().command(2, "asks", (_, _, out) -> {
                     out.send(member, new Message.Ping(1, "n0", name, stranger.address()));
                     out.send(

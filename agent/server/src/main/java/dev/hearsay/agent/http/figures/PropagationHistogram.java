@@ -6,6 +6,7 @@ import dev.hearsay.api.internal.FigureMeters;
 import io.prometheus.metrics.model.registry.Collector;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricFamilyDescriptor;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,9 @@ final class PropagationHistogram implements Collector {
     }
 
     @Override
-    public String getPrometheusName() {
-        return NAME;
+    public MetricFamilyDescriptor getMetricFamilyDescriptor() {
+        return MetricFamilyDescriptor.histogram(NAME)
+                .help(FigureMeters.PROPAGATION_HELP)
+                .build();
     }
 }
