@@ -1,5 +1,6 @@
 package dev.hearsay.api;
 
+import dev.hearsay.api.internal.DefaultJson;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;

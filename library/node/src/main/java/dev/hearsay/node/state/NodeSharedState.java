@@ -236,27 +236,30 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     }
 
     /** Handles an event, and returns whether it was about shared state. */
+    @SuppressWarnings("IfChainToSwitch") // A switch would generate a class, and load those of all cases, at each start.
     public boolean on(Event event) {
-        switch (event) {
-            case Event.StateChanged change -> onChanged(change);
-            case Event.StateProgress progress -> {
-                sync.onProgress(progress.complete());
-                watchers.onProgress(progress);
-            }
-            case Event.StateSynced synced -> {
-                sync.onSynced();
-                stored.onSynced(synced.stamp(), core);
-            }
-            case Event.StateCompared compared -> sync.onCompared(compared);
-            case Event.StateClockApart apart -> clock.log(apart, core);
-            case Event.StateSetAside aside -> stored.onSetAside(aside);
-            case Event.StateHandedOff _ -> {
-                afterHandoff.forEach(context.loop()::command);
-                afterHandoff.clear();
-            }
-            default -> {
-                return stateLog.on(event, context.loop().nanoTime());
-            }
+        if (event instanceof Event.StateChanged change) {
+            onChanged(change);
+        } else if (event instanceof Event.MemberEvent) {
+            // A start brings such an event, and need not load the classes below.
+            return false;
+        } else if (event instanceof Event.StateProgress progress) {
+            sync.onProgress(progress.complete());
+            watchers.onProgress(progress);
+        } else if (event instanceof Event.StateSynced synced) {
+            sync.onSynced();
+            stored.onSynced(synced.stamp(), core);
+        } else if (event instanceof Event.StateCompared compared) {
+            sync.onCompared(compared);
+        } else if (event instanceof Event.StateClockApart apart) {
+            clock.log(apart, core);
+        } else if (event instanceof Event.StateSetAside aside) {
+            stored.onSetAside(aside);
+        } else if (event instanceof Event.StateHandedOff) {
+            afterHandoff.forEach(context.loop()::command);
+            afterHandoff.clear();
+        } else {
+            return stateLog.on(event, context.loop().nanoTime());
         }
         return true;
     }

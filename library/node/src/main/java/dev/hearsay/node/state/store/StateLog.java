@@ -62,46 +62,41 @@ public final class StateLog {
     }
 
     /** Logs an event, and returns whether it is one of those that only the log needs. */
+    @SuppressWarnings("IfChainToSwitch") // A switch would generate a class, and load those of all cases, at each start.
     public boolean on(Event event, long now) {
-        switch (event) {
-            case Event.StateReturned back -> {
-                returned.add(back.entry());
+        if (event instanceof Event.StateReturned back) {
+            returned.add(back.entry());
+        } else if (event instanceof Event.StateFull full) {
+            conditions.observe(
+                    ConditionKind.STATE_FULL,
+                    "has no room for " + name(full.entry()) + ", and refuses it. " + limits(),
+                    RAISE_LIMITS);
+        } else if (event instanceof Event.StateTombstonesCut cut) {
+            if (cutLines.pass(now)) {
+                log.warn(
+                        "member '{}' drops tombstones after {} minutes, because the shared state is nearly full here or at another member. If a member falls silent, writes can soon be refused: raise maxEntries, maxBytes or the heap{}",
+                        node,
+                        Duration.ofMillis(cut.ageMillis()).toMinutes(),
+                        cutLines.takeHeldBack());
             }
-            case Event.StateFull full ->
-                conditions.observe(
-                        ConditionKind.STATE_FULL,
-                        "has no room for " + name(full.entry()) + ", and refuses it. " + limits(),
-                        RAISE_LIMITS);
-            case Event.StateTombstonesCut cut -> {
-                if (cutLines.pass(now)) {
-                    log.warn(
-                            "member '{}' drops tombstones after {} minutes, because the shared state is nearly full here or at another member. If a member falls silent, writes can soon be refused: raise maxEntries, maxBytes or the heap{}",
-                            node,
-                            Duration.ofMillis(cut.ageMillis()).toMinutes(),
-                            cutLines.takeHeldBack());
-                }
+        } else if (event instanceof Event.StateQuarantined quarantined) {
+            if (quarantineLines.pass(now)) {
+                log.warn(
+                        "member '{}' has an entry of shared state that {}: {}; it is not used{}",
+                        node,
+                        quarantined.what().reason().text(),
+                        collection(quarantined.what().entry().id()),
+                        quarantineLines.takeHeldBack());
             }
-            case Event.StateQuarantined quarantined -> {
-                if (quarantineLines.pass(now)) {
-                    log.warn(
-                            "member '{}' has an entry of shared state that {}: {}; it is not used{}",
-                            node,
-                            quarantined.what().reason().text(),
-                            collection(quarantined.what().entry().id()),
-                            quarantineLines.takeHeldBack());
-                }
-            }
-            case Event.StateFetchFailed failed ->
-                conditions.observe(
-                        ConditionKind.FETCH_FAILING,
-                        "has failed " + failed.times() + " times in a row to fetch shared state, last from '"
-                                + failed.member() + "' ("
-                                + failed.failure().name().toLowerCase(Locale.ROOT)
-                                + "). It keeps trying",
-                        "check that TCP gets through, and that the path's MTU is not below that of the network interface");
-            default -> {
-                return false;
-            }
+        } else if (event instanceof Event.StateFetchFailed failed) {
+            conditions.observe(
+                    ConditionKind.FETCH_FAILING,
+                    "has failed " + failed.times() + " times in a row to fetch shared state, last from '"
+                            + failed.member() + "' (" + failed.failure().name().toLowerCase(Locale.ROOT)
+                            + "). It keeps trying",
+                    "check that TCP gets through, and that the path's MTU is not below that of the network interface");
+        } else {
+            return false;
         }
         return true;
     }

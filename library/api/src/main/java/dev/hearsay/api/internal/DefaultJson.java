@@ -1,7 +1,8 @@
-package dev.hearsay.api;
+package dev.hearsay.api.internal;
 
 import static java.util.stream.Collectors.toMap;
 
+import dev.hearsay.api.Codec;
 import java.time.Month;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
@@ -32,7 +33,7 @@ import tools.jackson.databind.module.SimpleModule;
  * The format of {@link Codec#json(Class)}. State files hold values that 0.10.0 wrote with the defaults of Jackson 2 or of Jackson 3. So
  * this format reads both, and writes what both read, wherever there is such a form. It must work with Jackson 3.1, which Spring Boot brings.
  */
-final class DefaultJson {
+public final class DefaultJson {
     /** The limit of Jackson 2. */
     private static final int MAX_DEPTH = 1000;
 
@@ -50,7 +51,8 @@ final class DefaultJson {
 
     private DefaultJson() {}
 
-    static <V> Codec<V> codec(Class<V> type) {
+    /** Returns a codec for the type. Call it only if Jackson 3 is there. */
+    public static <V> Codec<V> codec(Class<V> type) {
         return Codec.of(WRITER, new Reader<>(type));
     }
 

@@ -1,4 +1,4 @@
-package dev.hearsay.api;
+package dev.hearsay.api.internal;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonFormat;

@@ -1,4 +1,4 @@
-package dev.hearsay.api;
+package dev.hearsay.api.internal;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
