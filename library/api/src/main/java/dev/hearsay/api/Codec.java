@@ -61,7 +61,7 @@ public interface Codec<V> {
 
     /**
      * Returns a codec for JSON in UTF-8. It needs Jackson 3.1 or later, which the application must bring. It ignores unknown fields,
-     * orders maps by key, and writes enum constants by name and times in ISO 8601. Of Jackson's modules, it uses only those for Kotlin,
+     * orders maps by key, and writes enum constants by name and times in ISO 8601. A time keeps its offset, but not its region. Of Jackson's modules, it uses only those for Kotlin,
      * for Scala and for the data types of other libraries, such as Guava's.
      *
      * <p>It also reads what Hearsay 0.10.0 wrote with Jackson 2 or 3, and neither encodes nor decodes a class that it could misread,

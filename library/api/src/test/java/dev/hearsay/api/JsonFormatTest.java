@@ -1,6 +1,7 @@
 package dev.hearsay.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -21,10 +22,14 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.Month;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import kotlin.Pair;
@@ -182,6 +187,60 @@ class JsonFormatTest {
         assertTrue(refusalWithout("jackson").contains("tools.jackson.core:jackson-databind"));
     }
 
+    record Visit(OffsetDateTime at, ZonedDateTime zoned) {}
+
+    /** A set would otherwise miss the element that it has stored with another order of fields. */
+    @Test
+    void aTimeKeepsItsOffset() {
+        Codec<Visit> codec = Codec.json(Visit.class);
+        String time = "2026-03-05T00:30:00+01:00";
+        Visit visit = new Visit(OffsetDateTime.parse(time), ZonedDateTime.parse(time + "[Europe/Berlin]"));
+
+        Visit stored = codec.decode(
+                "{\"zoned\":\"%s\",\"at\":\"%1$s\"}".formatted(time).getBytes(UTF_8));
+
+        assertEquals(visit.at(), stored.at());
+        assertArrayEquals(codec.encode(visit), codec.encode(stored));
+    }
+
+    record Invoice(
+            java.sql.Date due,
+            @JsonFormat(pattern = "dd.MM.yyyy") java.sql.Date formatted) {}
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Europe/Berlin", "UTC", "America/New_York"})
+    void anSqlDateIsTheSameDayInEveryZone(String zone) {
+        Codec<Invoice> codec = Codec.json(Invoice.class);
+        TimeZone before = TimeZone.getDefault();
+        TimeZone.setDefault(TimeZone.getTimeZone(zone));
+        try {
+            Invoice invoice = new Invoice(java.sql.Date.valueOf("2026-03-05"), new java.sql.Date(0));
+            String ofJackson2 = "{\"due\":\"2026-03-05\",\"formatted\":\"01.01.1970\"}";
+            String ofJackson3 = ofJackson2.replace(
+                    "2026-03-05", "" + Instant.ofEpochMilli(invoice.due().getTime()));
+
+            assertEquals(ofJackson2, new String(codec.encode(invoice), UTF_8));
+            assertEquals(invoice, codec.decode(ofJackson2.getBytes(UTF_8)));
+            assertEquals(invoice, codec.decode(ofJackson3.getBytes(UTF_8)));
+        } finally {
+            TimeZone.setDefault(before);
+        }
+    }
+
+    static final class Hidden {
+        @SuppressWarnings("unused") // That is the mistake.
+        private final String name = "lost";
+    }
+
+    record Signal() {}
+
+    @Test
+    void aClassWithoutPropertiesIsRefusedUnlessItIsARecord() {
+        assertThrows(
+                IllegalArgumentException.class, () -> Codec.json(Hidden.class).encode(new Hidden()));
+        assertEquals("{}", new String(Codec.json(Signal.class).encode(new Signal()), UTF_8));
+    }
+
     @Test
     void valuesAreNestedAsDeeplyAsWithJackson2() {
         String json = "[".repeat(600) + "]".repeat(600);
@@ -189,6 +248,8 @@ class JsonFormatTest {
     }
 
     public static class Payment {
+        public int cents = 1;
+
         public boolean issueRefund() {
             throw new AssertionError("not a getter");
         }
@@ -196,7 +257,7 @@ class JsonFormatTest {
 
     @Test
     void aMethodThatOnlyBeginsLikeAGetterIsNotCalled() {
-        assertEquals("{}", write(Codec.json(Payment.class), new Payment()));
+        assertEquals("{\"cents\":1}", write(Codec.json(Payment.class), new Payment()));
     }
 
     @JsonIgnoreProperties("PIN")

@@ -21,6 +21,7 @@ import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.cfg.ConstructorDetector;
+import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.cfg.MapperBuilder;
 import tools.jackson.databind.deser.jdk.JDKFromStringDeserializer;
@@ -101,7 +102,10 @@ public final class DefaultJson {
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                 .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+                // A set finds a stored element by decoding and encoding it, so a time must keep its offset.
+                .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
                 // The rest is as in Jackson 2.
+                .enable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
                 .disable(EnumFeature.READ_ENUMS_USING_TO_STRING, EnumFeature.WRITE_ENUMS_USING_TO_STRING)
                 .enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS, MapperFeature.USE_GETTERS_AS_SETTERS)
                 // By name, because Jackson 3.1 always does this, and lacks the constant.
@@ -116,6 +120,7 @@ public final class DefaultJson {
                         .addDeserializer(Locale.class, new Locales())
                         .setSerializerModifier(new JsonNames.BothNames())
                         .setDeserializerModifier(new JsonClasses.Getters()))
+                .addModule(SqlDates.module())
                 .addModules(modules)
                 .build();
     }
