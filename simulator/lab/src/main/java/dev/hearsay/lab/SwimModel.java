@@ -103,25 +103,25 @@ final class SwimModel implements Model, Simulation.Listener {
 
     @Override
     public void onEvent(SimNode node, Event event) {
-        switch (event) {
-            case Event.MemberSuspected suspected -> {
-                suspicions++;
-                believes(node, suspected.member(), SUSPECT, suspected.accuser());
-            }
-            case Event.MemberFailed failed -> {
-                failures++;
-                believes(node, failed.member(), FAILED, failed.accuser());
-            }
-            case Event.MemberDamped damped -> believes(node, damped.member(), FAILED, "");
-            case Event.MemberRefuted refuted -> {
-                refutations++;
-                believes(node, refuted.member(), ALIVE, "");
-            }
-            case Event.MemberJoined joined -> believes(node, joined.member(), ALIVE, "");
-            case Event.MemberLeft left -> believes(node, left.member(), LEFT, "");
-            case Event.MemberReaped reaped -> believes(node, reaped.member(), UNKNOWN, "");
-            case Event.SeedFailed _ -> rejoining.failed(node.index());
-            default -> {}
+        if (event instanceof Event.MemberSuspected suspected) {
+            suspicions++;
+            believes(node, suspected.member(), SUSPECT, suspected.accuser());
+        } else if (event instanceof Event.MemberFailed failed) {
+            failures++;
+            believes(node, failed.member(), FAILED, failed.accuser());
+        } else if (event instanceof Event.MemberDamped damped) {
+            believes(node, damped.member(), FAILED, "");
+        } else if (event instanceof Event.MemberRefuted refuted) {
+            refutations++;
+            believes(node, refuted.member(), ALIVE, "");
+        } else if (event instanceof Event.MemberJoined joined) {
+            believes(node, joined.member(), ALIVE, "");
+        } else if (event instanceof Event.MemberLeft left) {
+            believes(node, left.member(), LEFT, "");
+        } else if (event instanceof Event.MemberReaped reaped) {
+            believes(node, reaped.member(), UNKNOWN, "");
+        } else if (event instanceof Event.SeedFailed) {
+            rejoining.failed(node.index());
         }
     }
 
