@@ -114,12 +114,22 @@
           <dependencySourceIncludes>
             <dependencySourceInclude>${project.groupId}:*</dependencySourceInclude>
           </dependencySourceIncludes>
-          <!-- The API's optional dependency. -->
+          <!-- The API's optional dependencies. -->
           <additionalDependencies>
             <additionalDependency>
               <groupId>io.micrometer</groupId>
               <artifactId>micrometer-core</artifactId>
               <version>${micrometer.version}</version>
+            </additionalDependency>
+            <additionalDependency>
+              <groupId>tools.jackson.core</groupId>
+              <artifactId>jackson-databind</artifactId>
+              <version>${jackson.version}</version>
+            </additionalDependency>
+            <additionalDependency>
+              <groupId>tools.jackson.core</groupId>
+              <artifactId>jackson-core</artifactId>
+              <version>${jackson.version}</version>
             </additionalDependency>
           </additionalDependencies>
           <groups>
