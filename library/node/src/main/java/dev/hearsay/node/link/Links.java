@@ -183,11 +183,9 @@ public final class Links {
         return known != null && Trailer.decode(known.meta()).capabilities().contains(Capability.TUNNELS);
     }
 
-    /** Like {@link NodeLoop#compareMembers}, but with the relay if the link to the member has one. */
+    /** Like {@link NodeLoop#compareMembers}, but with the relay if a tunnel leads to the member, whoever has opened it. */
     public void compareMembers(String member) {
-        Link link = of(member).current();
-        String relay = link == null ? null : link.relay();
-        loop.compareMembers(relay == null ? member : relay);
+        loop.compareMembers(paths.nextHop(member));
     }
 
     boolean isStopping() {

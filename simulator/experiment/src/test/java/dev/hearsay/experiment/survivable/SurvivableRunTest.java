@@ -82,6 +82,15 @@ class SurvivableRunTest {
         assertTrue(history.contains("lose power together"), history);
     }
 
+    /** The heir has missed the news of the leave, and has only the leaver's tunnel to find out whom to ask. */
+    @Test
+    void heirBeyondACutLinkLearnsOfTheLeaveFromTheRelay() {
+        SurvivableRun.Result result = SurvivableRun.run(Fuzzer.number(448274491, 1217), OFF);
+
+        assertTrue(result.violation().isEmpty(), result.violation()::toString);
+        assertTrue(result.history().contains("cut link"), result.history());
+    }
+
     @Test
     void soleSeedRestartsWithoutLosingPartitions() {
         passFirst(script -> script.seeding() == Seeding.FIRST_REPLICA
