@@ -5,12 +5,12 @@ import java.util.stream.Stream;
 
 /**
  * What the {@link Experiment} measures, in the order of its table. Costs are those of the mean member. A bound is for
- * {@value #BOUNDED_MEMBERS} members, and at most a third above the usual value.
+ * {@value #BOUNDED_MEMBERS} members, and at most about a third above the usual value.
  */
 enum Figure {
     START_SECONDS("cold start: all list all, s"),
     START_CPU("cold start: CPU, ms"),
-    START_PAYLOAD("cold start: payload, kB", 150),
+    START_PAYLOAD("cold start: payload, kB", 45),
     REST_CPU("at rest: CPU, millicores"),
     REST_PAYLOAD("at rest: payload, B/s", 150),
     REST_BYTES("at rest: with headers, B/s"),
@@ -18,7 +18,7 @@ enum Figure {
     EVENT_MILLIS("an event reaches all, ms"),
     EVENT_DATAGRAMS("an event: datagrams", 16),
     WRITE_MILLIS("a write reaches all, ms"),
-    WRITE_DATAGRAMS("a write: datagrams", 22),
+    WRITE_DATAGRAMS("a write: datagrams", 21),
     KILL_SECONDS("all know of kill -9, s"),
     HANG_SECONDS("all know of a hang, s"),
     FALSE_SUSPICIONS("members that suspected a healthy one", 0),
