@@ -4,8 +4,8 @@ real_peers=(serf prometheus-alertmanager)
 browser=(chromium chromedriver firefox-esr)
 # For tests that need several hosts, in network namespaces, and as clients of DNS and references for hashing.
 network=(ip nft curl dig haproxy nginx openssl redis-server)
-# For the tests of an agent in a container, of a clock that jumps, of fsync, and of READY=1.
-surroundings=(tini faketime strace systemd-notify)
+# For the tests of an agent in a container, of a clock that jumps, of fsync, of READY=1, and of completion.
+surroundings=(tini faketime strace systemd-notify zsh)
 # For shell scripts, the alert rules (conda-forge's Prometheus lacks promtool), and the model of leases.
 checkers=(shellcheck promtool spin gcc)
 # For building the container image.
