@@ -2,6 +2,7 @@ package dev.hearsay.agent.consul.http;
 
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
@@ -11,6 +12,8 @@ public final class ConsulJson {
     /** With the defaults of Jackson 2, it keeps the order of fields, and ignores what follows a body, as Consul does. */
     public static final ObjectMapper MAPPER = JsonMapper.builderWithJackson2Defaults()
             .propertyNamingStrategy(PropertyNamingStrategies.UPPER_CAMEL_CASE)
+            // A record's components come first. Its other properties are methods, which the JVM lists in any order.
+            .enable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY, MapperFeature.SORT_CREATOR_PROPERTIES_FIRST)
             .build();
 
     private ConsulJson() {}
