@@ -119,7 +119,7 @@ final class Visibility {
             case Vote vote when vote.verdict() == Verdict.AGREED -> votes.onAgreed(from, vote.attempt(), mark);
             case Answer answer when answer.verdict() == Verdict.AGREED -> votes.onAgreed(from, answer.attempt(), mark);
             case Settled settled -> votes.onAgreed(from, settled.attempt(), mark);
-            case Fetch fetch -> fetches.answer(fetch.request(), reply -> send.accept(from, new Fetched(reply)));
+            case Fetch fetch -> fetches.answer(from, fetch.request(), reply -> send.accept(from, new Fetched(reply)));
             case Fetched fetched -> fetches.onReply(from, fetched.reply());
             case Vote _, Answer _, Freed _, Turn _, Ask _, Held _, Want _, Sync _, Marked _ -> {}
         }

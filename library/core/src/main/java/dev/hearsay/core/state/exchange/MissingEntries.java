@@ -9,15 +9,18 @@ import dev.hearsay.core.state.merge.Merging;
 import dev.hearsay.core.state.merge.RegisterHeads;
 import dev.hearsay.core.state.table.StateTable;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the entries that another member lacks, page by page in the order of their ids. A member that has merged all pages
- * has every entry that this node had at the first page, or a later version.
+ * One pass over the entries that another member lacks, page by page in the order of their ids. A member that has merged all
+ * pages has every entry that this node had when the pass was created, or a later version. What has arrived since is left to
+ * gossip, or the pass would last as long as a bulk load does.
  *
  * <p>An {@link Exchange} cannot promise that. It finds hashes in one step and fetches them in the next, so it misses an
  * entry that is replaced in between. Here the side that has the entries decodes the difference, and reads them in one step.
@@ -39,9 +42,15 @@ public final class MissingEntries {
     private final StateTable table;
     private final Merging merging;
 
+    /** The versions that the member may lack: at first a snapshot of the table, which each comparison narrows down. */
+    private NavigableMap<EntryId, Entry> owed;
+
+    private boolean compared;
+
     public MissingEntries(StateTable table, Merging merging) {
         this.table = table;
         this.merging = merging;
+        this.owed = table.snapshot();
     }
 
     /** Describes this node's entries in that many cells, at most {@link #MAX_CELLS}. */
@@ -50,7 +59,7 @@ public final class MissingEntries {
     }
 
     /**
-     * Returns the next page for the member whose entries the cells describe, or null if the cells are too few.
+     * Returns the next page for the member whose entries the cells describe, or null if no comparison has succeeded yet.
      *
      * @param after null for the first page
      * @param orAll whether all entries count as missing if the cells are too few
@@ -60,36 +69,42 @@ public final class MissingEntries {
                 ? null
                 : table.sketch(cells.size()).minus(cells);
         if (difference != null) {
-            List<Entry> missing = new ArrayList<>(table.findAll(difference.here()));
-            missing.removeIf(entry -> after != null && entry.id().compareTo(after) <= 0);
-            missing.sort(Comparator.comparing(Entry::id));
-            return firstPage(missing, out);
+            narrow(difference);
         }
-        return orAll
-                ? firstPage((after == null ? table.entries() : table.entries().tailMap(after, false)).values(), out)
-                : null;
+        return compared || orAll ? pageOf((after == null ? owed : owed.tailMap(after, false)).keySet(), out) : null;
     }
 
-    /** Returns the first page of the entries with these ids, which must be in order. */
-    public Page pageOf(Collection<EntryId> ids, Outbox out) {
-        return firstPage(ids.stream().map(table::find).filter(Objects::nonNull).toList(), out);
+    /** An entry that this node has replaced since is owed unless the member has the very version of the snapshot. */
+    private void narrow(Sketch.Difference difference) {
+        Set<Long> theirs = new HashSet<>(difference.there());
+        NavigableMap<EntryId, Entry> lacking = new TreeMap<>();
+        for (Entry latest : table.findAll(difference.here())) {
+            Entry version = owed.get(latest.id());
+            if (version != null && !theirs.contains(version.hash())) {
+                lacking.put(version.id(), version);
+            }
+        }
+        owed = lacking;
+        compared = true;
     }
 
-    private Page firstPage(Collection<Entry> missing, Outbox out) {
+    /** Returns the first page of the latest versions with these ids, which must be in order. */
+    public Page pageOf(Iterable<EntryId> ids, Outbox out) {
+        List<Entry> next = new ArrayList<>();
+        Iterator<EntryId> rest = ids.iterator();
+        for (long bytes = 0; bytes < PAGE_BYTES && rest.hasNext(); ) {
+            Entry entry = table.find(rest.next());
+            if (entry != null) {
+                next.add(entry);
+                bytes += entry.bytes();
+            }
+        }
         RegisterHeads heads = new RegisterHeads(table);
-        List<Entry> page = heads.firstChunk(missing, PAGE_BYTES);
-        EntryId last =
-                hasMoreThan(missing, page.size()) ? page.get(page.size() - 1).id() : null;
+        List<Entry> page = heads.firstChunk(next, PAGE_BYTES);
+        EntryId last = page.size() < next.size() || rest.hasNext()
+                ? page.get(page.size() - 1).id()
+                : null;
         page.removeIf(entry -> !merging.sound(entry, out));
         return new Page(heads.complete(page), last);
-    }
-
-    /** The size of a view of the table would take a walk over all its entries. */
-    private static boolean hasMoreThan(Collection<Entry> entries, int count) {
-        var rest = entries.iterator();
-        for (int i = 0; i < count; i++) {
-            rest.next();
-        }
-        return rest.hasNext();
     }
 }

@@ -48,7 +48,7 @@ public final class StateFetches implements Feature {
     public record Reply(long id, int process, MissingEntries.@Nullable Page page) {}
 
     /** Enough for a difference of about 20 versions. */
-    private static final int FIRST_CELLS = 32;
+    static final int FIRST_CELLS = 32;
 
     private static final int CELL_GROWTH = 8;
 
@@ -59,7 +59,7 @@ public final class StateFetches implements Feature {
     private static final long TICK = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** A source that is silent for a term is given up, as a silent holder is. */
-    private static final long SILENCE = Leases.TERM.toNanos();
+    static final long SILENCE = Leases.TERM.toNanos();
 
     /** A large transfer that is silent for so long loses its turn. */
     private static final long TURN_SILENCE = TimeUnit.SECONDS.toNanos(1);
@@ -111,8 +111,8 @@ public final class StateFetches implements Feature {
     }
 
     /** Answers a request, unless it is meant for an earlier process. */
-    public void answer(Request request, Consumer<Reply> reply) {
-        marks.answer(request, reply);
+    public void answer(String asker, Request request, Consumer<Reply> reply) {
+        marks.answer(asker, request, reply);
     }
 
     /**
@@ -182,7 +182,7 @@ public final class StateFetches implements Feature {
         final Source source;
         final List<Wait> served;
 
-        /** The marks that may be newer than the first page. */
+        /** The marks that may be newer than the first request. */
         final List<Wait> later = new ArrayList<>();
 
         long id = ++lastId;

@@ -12,7 +12,9 @@ import dev.hearsay.node.state.transfer.StateFetches.Mark;
 import dev.hearsay.node.state.transfer.StateFetches.Reply;
 import dev.hearsay.node.state.transfer.StateFetches.Request;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -22,12 +24,20 @@ final class StateMarks {
     /** How many states are remembered. The oldest is forgotten, which can only cost a fetch. */
     private static final int MAX_SUMS = 256;
 
+    /** A member can fetch the whole state and the recent entries at once. The request's process tells them apart. */
+    private record Asker(String member, int process) {}
+
+    private record Pass(MissingEntries missing, long askedAt) {}
+
     private final NodeLoop loop;
     private final NodeLifecycle lifecycle;
     private final LocalReplica state;
 
     /** The sums of states that this member has had or fetched. Merging only advances entries, so it includes them all. */
     private final long[] included = new long[MAX_SUMS];
+
+    /** The passes that this member serves. One that is dropped for its silence goes on with the state of that later time. */
+    private final Map<Asker, Pass> passes = new HashMap<>();
 
     private int next;
     private long published;
@@ -40,6 +50,7 @@ final class StateMarks {
     }
 
     void onTurnEnd() {
+        passes.values().removeIf(pass -> loop.nanoTime() - pass.askedAt >= StateFetches.SILENCE);
         if (published != state.core().sum()) {
             published = state.core().sum();
             onIncluded(published);
@@ -91,22 +102,29 @@ final class StateMarks {
         return state.core().missingEntries().cells(count);
     }
 
-    void answer(Request fetch, Consumer<Reply> reply) {
+    void answer(String from, Request fetch, Consumer<Reply> reply) {
         if (fetch.process() == process() || fetch.process() == ~process()) {
+            Asker asker = new Asker(from, fetch.process());
             List<Reply> answers = new ArrayList<>(1);
-            loop.turn((node, now, out) -> answers.add(new Reply(fetch.id(), fetch.process(), page(fetch, out))));
+            loop.turn((node, now, out) -> answers.add(new Reply(fetch.id(), fetch.process(), page(asker, fetch, out))));
             answers.forEach(reply);
         }
     }
 
-    private MissingEntries.@Nullable Page page(Request fetch, Outbox out) {
+    private MissingEntries.@Nullable Page page(Asker asker, Request fetch, Outbox out) {
         RecentEntries recent = state.recentEntries();
         EntryId after = fetch.after();
-        return fetch.process() == process() || !recent.isComplete()
-                ? state.core().missingEntries().page(fetch.cells(), after, fetch.orAll(), out)
-                : state.core()
-                        .missingEntries()
-                        .pageOf(after == null ? recent.ids() : recent.ids().tailSet(after, false), out);
+        Pass open = passes.remove(asker);
+        boolean first = after == null && fetch.cells().size() <= StateFetches.FIRST_CELLS;
+        MissingEntries missing = first || open == null ? state.core().missingEntries() : open.missing;
+        if (fetch.process() != process() && recent.isComplete()) {
+            return missing.pageOf(after == null ? recent.ids() : recent.ids().tailSet(after, false), out);
+        }
+        MissingEntries.Page page = missing.page(fetch.cells(), after, fetch.orAll(), out);
+        if (page == null || page.last() != null) {
+            passes.put(asker, new Pass(missing, loop.nanoTime()));
+        }
+        return page;
     }
 
     /** Merges entries in one turn, after which readers see them. Returns false if this member has to refuse any. */
