@@ -15,7 +15,8 @@ import java.util.concurrent.CompletableFuture;
  * }</pre>
  *
  * <p>Messages are kept in memory only. If a publisher crashes, the listeners that have heard from it get an empty
- * {@link Gap}. Thread-safe.
+ * {@link Gap}. A listener that is cut off can miss a process's first messages without a gap, if that process crashes, or
+ * stops over an hour before the listener returns. Thread-safe.
  *
  * @param <T> the type of the payload
  */

@@ -26,6 +26,9 @@ final class BroadcastTree {
     /** How much younger than it is a message may look, after it has waited in the socket of a paused process. */
     private static final long MAX_HIDDEN_AGE_NANOS = 600_000_000_000L;
 
+    /** The age of a stream that has brought neither a message nor a gap. Once it has ended, it concerns nobody. */
+    private static final long LONG_AGO_NANOS = Long.MAX_VALUE / 4;
+
     private final TopicContext context;
     private final LocalTopic topic;
     private final StreamId id;
@@ -48,7 +51,6 @@ final class BroadcastTree {
     private long lastPublished;
     private boolean announcePaused;
     private boolean backupsDue;
-    private boolean retired;
     private boolean closed;
     private boolean flowing;
 
@@ -58,7 +60,7 @@ final class BroadcastTree {
         this.id = id;
         this.log = new MessageLog(context.retention());
         this.parent = new ParentChoice(context, this);
-        this.lastPublished = context.now();
+        this.lastPublished = context.now() - LONG_AGO_NANOS;
     }
 
     StreamId id() {
@@ -170,7 +172,7 @@ final class BroadcastTree {
     }
 
     private void skipTo(long sequence) {
-        topic.onGap(id, Math.max(1, log.next()), sequence - 1);
+        onGap(Math.max(1, log.next()), sequence - 1);
         log.restartAt(sequence, context.now());
         spread();
     }
@@ -181,15 +183,22 @@ final class BroadcastTree {
         log.restartAt(sequence, live < sequence ? context.now() : subscribedAt());
         topic.onStart(this);
         if (live < sequence) {
-            topic.onGap(id, live, sequence - 1);
+            onGap(live, sequence - 1);
         }
+    }
+
+    /** A gap does not show the age of its messages. Whoever has subscribed by now may have missed them too. */
+    private void onGap(long first, long last) {
+        if (!flowing) {
+            lastPublished = context.now() - LocalTopic.ENDED_HISTORY_NANOS;
+        }
+        topic.onGap(id, first, last);
     }
 
     void append(Batch batch, long published) {
         noteListing();
         lastPublished = published;
         flowing = true;
-        retired = false;
         long first = log.next();
         log.append(batch, published);
         spread();
@@ -342,7 +351,7 @@ final class BroadcastTree {
 
     /** A retired stream concerns those that may have missed its end. Telling later subscribers would keep it for ever. */
     boolean concerns(String member) {
-        return log.started() && !closed && (!retired || topic.subscribedDuring(member, this));
+        return log.started() && !closed && (!topic.isRetired(this) || topic.subscribedDuring(member, this));
     }
 
     /** Repeats the announcement, in case the member has forgotten it. */
@@ -404,7 +413,6 @@ final class BroadcastTree {
      * call repeats it to those that are not known to have got there. A prune makes them answer with their own.
      */
     void retire() {
-        retired = true;
         log.clear();
         for (String member : topic.neighbors()) {
             if (concerns(member) && edge(member).theirNext() < log.next()) {

@@ -27,7 +27,7 @@ final class LocalTopic {
     /** How long messages stay for repair, and how long the history of an ended stream stays. Both are guesses. */
     private static final long REPAIR_NANOS = Duration.ofMinutes(5).toNanos();
 
-    private static final long ENDED_HISTORY_NANOS = Duration.ofMinutes(10).toNanos();
+    static final long ENDED_HISTORY_NANOS = Duration.ofMinutes(10).toNanos();
 
     /** A listener, the first message that it wants of each stream, and the streams that it has heard of. */
     private record Follower(Inbox inbox, int history, Map<StreamId, Long> starts, Set<StreamId> begun) {
@@ -417,7 +417,7 @@ final class LocalTopic {
      */
     void sweep(Set<String> reminded) {
         for (BroadcastTree tree : trees()) {
-            if (isDormant(tree) && tree.quietNanos() > ENDED_HISTORY_NANOS) {
+            if (isRetired(tree)) {
                 tree.retire();
             } else {
                 tree.log().expire(context.now() - REPAIR_NANOS);
@@ -429,6 +429,10 @@ final class LocalTopic {
                 }
             }
         }
+    }
+
+    boolean isRetired(BroadcastTree tree) {
+        return tree.quietNanos() >= ENDED_HISTORY_NANOS && isDormant(tree);
     }
 
     /** Returns whether no message is expected, so that history may go. A silent publisher's stream can still resume. */
