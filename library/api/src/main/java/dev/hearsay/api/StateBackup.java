@@ -57,7 +57,7 @@ public interface StateBackup {
         return this;
     }
 
-    /** Returns a backup whose {@link #exportTo(Path)} replaces any file, even the backup of a state that this cluster never had. */
+    /** Returns a backup whose {@link #exportTo(Path)} replaces any file, even a backup with writes that this member never had. */
     default StateBackup overwriting() {
         return this;
     }
@@ -72,8 +72,8 @@ public interface StateBackup {
     /**
      * Exports to a file that only its owner may read. An existing file is replaced only once the new one is complete and on the disk.
      *
-     * @throws IOException also if the file has a backup that this cluster has neither taken nor imported, and entries of it would be
-     *     lost, as after a restart without state files. {@link #overwriting} replaces it anyway
+     * @throws IOException also if the file has a backup whose writes this member may never have received, and entries of it would be
+     *     lost, as during a split or after a restart with old state files or none. {@link #overwriting} replaces it anyway
      */
     long exportTo(Path file) throws IOException;
 
@@ -82,7 +82,8 @@ public interface StateBackup {
      * temporary file meanwhile. <b>If this method throws, nothing has changed.</b>
      *
      * @return completes when this member has all entries, in its state store too; the others get them as they get any write. If writing
-     *     stops halfway, it fails with {@link IOException}, or with {@link IllegalStateException} if the member closes. It is safe to repeat the import then. Cancelling it stops the import
+     *     stops halfway, it fails with {@link IOException}, or with {@link IllegalStateException} if the member closes. It is safe to repeat the import then. Cancelling it stops the import.
+     *     It also fails with {@link IOException}, after writing everything, if counters were cleared and may be inexact. The message names them
      * @throws InvalidBackup if the backup is cut off, damaged or foreign
      * @throws IllegalStateException if it exceeds this member's limits, another import is running here, or this member
      *     does not have its cluster's data yet

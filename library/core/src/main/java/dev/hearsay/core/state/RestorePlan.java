@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Works out which entries a {@link Write.Restore} changes.
@@ -17,17 +18,25 @@ import java.util.Set;
  *
  * @param written entries of the backup, to be written again
  * @param ended entries of the state, to be deleted: values that a restored register did not have
+ * @param inexact counters that may lack counts or have some twice afterwards, because they were cleared
  */
-public record RestorePlan(List<Entry> written, List<Entry> ended) {
+public record RestorePlan(List<Entry> written, List<Entry> ended, Set<String> inexact) {
+    /** By default a tombstone stays at least so long. Clocks differ by less. */
+    private static final long TOMBSTONE_MILLIS = 3_600_000;
+
     /** Compares part of a backup with the state at that time, in milliseconds since 1970. */
     public static RestorePlan of(NavigableMap<EntryId, Entry> state, Write.Restore restore, long wallMillis) {
         List<Entry> written = new ArrayList<>();
         Set<EntryId> restored = new LinkedHashSet<>();
         Set<String> registers = new LinkedHashSet<>();
+        Set<String> inexact = new LinkedHashSet<>();
         for (Entry saved : restore.entries()) {
             if (saved.holds(wallMillis)) {
                 if (needed(saved, state, restore, wallMillis)) {
                     written.add(saved);
+                }
+                if (saved.id().kind() == StateKind.COUNTER && !isExact(state.get(saved.id()), saved, restore)) {
+                    inexact.add(saved.id().collection());
                 }
                 if (restore.overwrite() && saved.id().kind() == StateKind.REGISTER) {
                     restored.add(saved.id());
@@ -43,7 +52,7 @@ public record RestorePlan(List<Entry> written, List<Entry> ended) {
                 }
             }
         }
-        return new RestorePlan(written, ended);
+        return new RestorePlan(written, ended, inexact);
     }
 
     private static boolean needed(
@@ -75,19 +84,40 @@ public record RestorePlan(List<Entry> written, List<Entry> ended) {
     }
 
     /**
-     * Returns a counter's share with the counts of a backup, which has only the share's count. If the backup has more, either
-     * this member is behind, or a clear has come since. Their times tell which.
+     * Returns a counter's share with the counts of a backup. A clear is undone only if it is known to be later than the backup.
      *
      * @param known the version that has the share
      */
     public static Share restored(Share share, Entry known, Entry saved, Write.Restore restore) {
         PnCount count = PnCount.of(saved.value());
-        // Nothing is added to an inherited share after its clear, so any later backup has the same count.
-        boolean differsFromRest = known.writer() != known.id().owner()
-                && share.restored().equals(PnCount.NOTHING)
-                && !count.equals(share.count());
-        boolean clearedSince = HybridClock.millis(known.time()) >= restore.takenMillis()
-                && (differsFromRest || count.isAheadOf(share.count()));
+        boolean clearedSince = isLater(known, restore) && count.isAheadOf(share.count());
         return (clearedSince ? share.unclear(count) : share).catchUp(count);
+    }
+
+    /**
+     * A backup has only a share's count, and a share does not say when it was cleared. A count falls only by a clear, so a later
+     * version with less shows one. A later version with as much or more may have been cleared before the backup or after it.
+     */
+    private static boolean isExact(@Nullable Entry known, Entry saved, Write.Restore restore) {
+        Share share = known == null ? null : Share.of(known);
+        if (known == null || share == null) {
+            return true;
+        }
+        PnCount count = PnCount.of(saved.value());
+        if (share.cleared().equals(PnCount.NOTHING)) {
+            // A process begins its share again when it has forgotten the tombstone of a clear.
+            return share.round() != 0 || HybridClock.millis(share.series()) - restore.takenMillis() < TOMBSTONE_MILLIS;
+        }
+        if (isLater(known, restore)) {
+            return count.isAheadOf(share.count()) || share.unclear(count).equals(share);
+        }
+        // The backup has seen this version, unless its exporter was behind. A tombstone gets the backup's count anyway.
+        return known.deleted()
+                || count.equals(share.count())
+                || count.equals(share.count().minus(share.restored()));
+    }
+
+    private static boolean isLater(Entry version, Write.Restore restore) {
+        return HybridClock.millis(version.time()) >= restore.takenMillis();
     }
 }

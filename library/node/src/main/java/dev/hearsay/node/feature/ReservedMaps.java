@@ -8,7 +8,7 @@ public final class ReservedMaps {
     /** Where the sessions of stopped publishers end. */
     public static final String TOPIC_ENDS = "hearsay.topic-ends";
 
-    /** The spans of time that the state stems from, by which an export recognizes its own earlier backups. */
+    /** The exports and imports that the state has seen, by which an export knows whether it may replace a backup. */
     public static final String HISTORY = "hearsay.history";
 
     private ReservedMaps() {}

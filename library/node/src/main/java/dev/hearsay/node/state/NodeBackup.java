@@ -7,10 +7,8 @@ import dev.hearsay.api.StoreOverrun;
 import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
-import dev.hearsay.core.state.HybridClock;
 import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
-import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.StateOverrun;
 import dev.hearsay.core.state.Write;
 import dev.hearsay.node.callback.Promises;
@@ -62,16 +60,6 @@ final class NodeBackup implements StateBackup, StateImport.Target {
             StateWriter writer,
             Supplier<Map<String, String>> stats,
             AtomicBoolean importing,
-            boolean forced) {
-        this(context, state, writer, stats, importing, forced, false);
-    }
-
-    private NodeBackup(
-            FeatureContext context,
-            NodeSharedState state,
-            StateWriter writer,
-            Supplier<Map<String, String>> stats,
-            AtomicBoolean importing,
             boolean forced,
             boolean overwriting) {
         this.context = context;
@@ -108,7 +96,7 @@ final class NodeBackup implements StateBackup, StateImport.Target {
         BackupWriter backup = new BackupWriter(out, wallMillis);
         NavigableMap<EntryId, Entry> entries = entries();
         History history = History.of(entries);
-        List<Entry> opened = history.isOpen() ? List.of() : List.of(history.open(oldestWrite(entries, wallMillis)));
+        history.open(state.core().replica());
         backup.write(history);
         for (Entry entry : entries.values()) {
             if (entry.holds(wallMillis) && !ReservedMaps.contains(entry.id())) {
@@ -117,22 +105,18 @@ final class NodeBackup implements StateBackup, StateImport.Target {
         }
         long count = backup.finish();
         if (count > 0) {
-            var _ = remember(opened);
+            var _ = remember(history.endedAt(wallMillis));
         }
         return count;
     }
 
-    /** Members that lack the span, because it is on its way or the state is full, find the same start for it. */
-    private long oldestWrite(NavigableMap<EntryId, Entry> entries, long wallMillis) {
-        long seen = state.figures().getOrDefault("oldest_write_timestamp_ms", wallMillis);
-        return entries.values().stream()
-                .filter(entry -> StateKind.isData(entry.id().kind()) && !ReservedMaps.contains(entry.id()))
-                .mapToLong(entry -> HybridClock.millis(entry.time()))
-                .reduce(Math.min(seen, wallMillis), Math::min);
-    }
-
     @Override
-    public CompletableFuture<?> remember(List<Entry> spans) {
+    public CompletableFuture<?> remember(History ended) {
+        NavigableMap<EntryId, Entry> entries = entries();
+        for (Entry span : History.surplus(entries)) {
+            var _ = state.writer().write(() -> new Write.Delete(span), StateWriter::nothing);
+        }
+        List<Entry> spans = ended.beyond(History.of(entries));
         if (spans.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
@@ -176,7 +160,7 @@ final class NodeBackup implements StateBackup, StateImport.Target {
         CompletableFuture<Imported> result = context.promises().make();
         unconfirmed = null;
         var _ = checked.write(result::isCancelled).whenComplete((imported, stopped) -> {
-            Throwable failure = stopped == null ? unconfirmed : stopped;
+            Throwable failure = stopped != null ? stopped : unconfirmed != null ? unconfirmed : checked.doubt();
             importing.set(false);
             if (failure == null) {
                 log.info(

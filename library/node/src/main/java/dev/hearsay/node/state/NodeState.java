@@ -191,7 +191,7 @@ public final class NodeState implements State, Feature {
 
     @Override
     public StateBackup backup() {
-        return new NodeBackup(context, state, writer, this::stats, importing, false);
+        return new NodeBackup(context, state, writer, this::stats, importing, false, false);
     }
 
     @Override

@@ -4,18 +4,25 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
 import dev.hearsay.api.StateBackup;
 import dev.hearsay.api.StateType;
+import dev.hearsay.core.Config;
+import dev.hearsay.core.Prng;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.node.feature.ReservedMaps;
+import dev.hearsay.node.state.backup.BackupNotNow;
 import dev.hearsay.node.state.backup.BackupReader;
 import dev.hearsay.node.state.backup.BackupWriter;
 import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
+import dev.hearsay.sim.cluster.StoreCopy;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,7 +32,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -140,20 +150,20 @@ class BackupFileTest implements OneSeed {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, now", "3, now", "1, 0.9.0", "3, 0.9.0"})
-    void shrunkClusterReplacesItsBackup(int members, String release) throws IOException {
+    @ValueSource(ints = {1, 3})
+    void shrunkClusterReplacesItsBackup(int members) throws IOException {
         start(SimulatedClusters.of(members));
-        export(file(), release);
+        export(file(), "now");
         remove("a");
         remove("b");
         assertEquals(0, backup().exportTo(file()));
     }
 
     @ParameterizedTest
-    @CsvSource({"1, now", "3, now", "1, 0.9.0", "3, 0.9.0"})
-    void restartFromStateFilesReplacesTheBackup(int members, String release) throws IOException {
+    @ValueSource(ints = {1, 3})
+    void restartFromStateFilesReplacesTheBackup(int members) throws IOException {
         start(SimulatedClusters.of(members).durable());
-        export(file(), release);
+        export(file(), "now");
         remove("a");
         restartAll();
         assertEquals(1, backup().exportTo(file()));
@@ -168,6 +178,93 @@ class BackupFileTest implements OneSeed {
         settle(clusters.cluster(0).state().backup().importFrom(file()));
         remove("a");
         assertEquals(1, backup().exportTo(file()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "c"})
+    void smallSideOfASplitDoesNotReplaceTheLargeSidesBackup(String written) throws IOException {
+        start(SimulatedClusters.of(5));
+        backup().exportTo(file());
+        clusters.run(MINUTE).isolate(3, 4).run(MINUTE);
+        settle(clusters.cluster(0).state().map("m", Codec.TEXT).put(written, "on the large side"));
+        export(file(), "now");
+        backup().exportTo(folder.resolve("other"));
+        assertRefused();
+
+        clusters.heal().run(MINUTE.multipliedBy(3));
+        remove("b");
+        assertEquals(written.equals("a") ? 1 : 2, backup().exportTo(file()));
+    }
+
+    /** The record of the export can arrive before the writes, which take many messages. */
+    @Test
+    void memberThatIsCatchingUpAfterASplitDoesNotReplaceTheBackup() throws IOException {
+        start(SimulatedClusters.of(5).network(Network.lan().withBandwidth(1_000_000)));
+        clusters.isolate(3, 4).run(MINUTE);
+        Map<String, String> rows = new TreeMap<>();
+        IntStream.range(0, 1000).forEach(i -> rows.put("row" + i, Long.toString(Prng.mix(i)).repeat(10)));
+        settle(clusters.cluster(0).state().map("m", Codec.TEXT).putAll(rows));
+        export(file(), "now");
+        clusters.heal();
+        for (int attempt = 0; attempt < 10_000; attempt++) {
+            int known = state().map("m", Codec.TEXT).size();
+            // A state that has not changed gets the same verdict.
+            if (known > 2) {
+                try {
+                    assertEquals(1002, backup().exportTo(file()));
+                    return;
+                } catch (IOException | BackupNotNow refused) {
+                    assertEquals(known, state().map("m", Codec.TEXT).size());
+                }
+            }
+            clusters.run(Duration.ofMillis(20));
+        }
+        fail("the member has never replaced the backup");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void clusterThatHasGoneBackToOldStateFilesDoesNotReplaceTheBackup(int members) throws IOException {
+        start(SimulatedClusters.of(members).durable());
+        export(file(), "now");
+        StoreCopy old = clusters.copyStore(0);
+        put("c");
+        export(file(), "now");
+        IntStream.range(0, members).forEach(node -> clusters.crash(node).restoreStore(node, old));
+        IntStream.range(0, members).forEach(clusters::restart);
+        clusters.joinAll(MINUTE).run(MINUTE);
+        assertRefused();
+
+        settle(backup().importFrom(file()));
+        remove("a");
+        assertEquals(2, backup().exportTo(file()));
+    }
+
+    @Test
+    void nightlyExportGoesOnWhenDeletionsAreForgotten() throws IOException {
+        start(SimulatedClusters.of(2)
+                .config(Config.lan().toBuilder().reapFailedAfter(MINUTE).build())
+                .state(StateConfig.DEFAULTS.with(config -> config.graceNanos = MINUTE.toNanos())));
+        export(file(), "now");
+        remove("a");
+        clusters.await(() -> state().stats().get("entries").equals(state().stats().get("live")), Duration.ofHours(1));
+        assertEquals(1, backup().exportTo(file()));
+    }
+
+    @Test
+    void jobsThatStopRightAfterTheirExportReplaceEachOthersBackupAndLeaveABoundedHistory() throws IOException {
+        start(SimulatedClusters.of(2).seeds(0));
+        for (int job = 0; job < 110; job++) {
+            clusters.await(state().map("m", Codec.TEXT).put("a", "of job " + job), MINUTE);
+            assertEquals(2, backup().exportTo(file()));
+            clusters.await(clusters.terminate(1), MINUTE);
+            clusters.await(clusters.restart(1).ready(), MINUTE);
+            clusters.run(Duration.ofSeconds(1));
+        }
+        long spans = clusters.simulation().node(0).core().state().entries().values().stream()
+                .filter(entry -> !entry.deleted() && entry.id().collection().equals(ReservedMaps.HISTORY))
+                .count();
+        assertEquals(101, spans);
     }
 
     @Test

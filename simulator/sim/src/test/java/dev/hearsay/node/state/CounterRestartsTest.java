@@ -2,6 +2,7 @@ package dev.hearsay.node.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,8 +149,14 @@ class CounterRestartsTest implements OneSeed {
         restore(0, after);
         assertCount(concurrent + 1);
         for (byte[] backup : List.of(before, before, after)) {
-            restore(0, backup);
-            assertCount(concurrent + 121);
+            // A share that has more than the backup does not show whether the clear came before the export.
+            boolean exact = concurrent < 100;
+            if (exact || backup == after) {
+                restore(0, backup);
+            } else {
+                restoreInexactly(0, backup);
+            }
+            assertCount(concurrent + (exact ? 121 : 21));
         }
         await(counter(2).clear());
         assertCount(0);
@@ -186,7 +194,11 @@ class CounterRestartsTest implements OneSeed {
         byte[] backup = export(0);
         add(1, 1);
         sim.isolate(2).restart(2);
-        restore(2, backup);
+        if (addedSinceClear) {
+            restoreInexactly(2, backup);
+        } else {
+            restore(2, backup);
+        }
         await(sim.heal().cluster(2).join("n0"));
         assertCount(addedSinceClear ? 54 : 51);
     }
@@ -344,6 +356,11 @@ class CounterRestartsTest implements OneSeed {
         sim.run(SECOND);
         sim.await(() -> !"1".equals(state(node).stats().get("fetching")), LIMIT);
         await(state(node).backup().importFrom(new ByteArrayInputStream(backup), StateBackup.Existing.OVERWRITE));
+    }
+
+    private void restoreInexactly(int node, byte[] backup) {
+        Throwable failure = assertThrows(CompletionException.class, () -> restore(node, backup));
+        assertTrue(failure.getMessage().endsWith("[c]"), failure.getMessage());
     }
 
     private void assertCount(long expected) {

@@ -101,7 +101,7 @@ public final class StateCommand extends ValueCommand {
     @Option(
             names = "-overwrite",
             description =
-                    "With export: replaces FILE even if it has a backup that this cluster has neither taken nor imported.")
+                    "With export: replaces FILE even if it has a backup whose writes this agent may never have received.")
     private boolean overwriteFlag;
 
     @Option(names = "-confirm", paramLabel = "N|all", description = ConfirmFlags.MEMBERS_HELP)

@@ -14,7 +14,7 @@ import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves an export in a file, unless that would destroy the backup of a state that the exporting cluster never had. The decision
+ * Saves an export in a file, unless that would destroy a backup with writes that the exporting member never had. The decision
  * needs only the two files, so a command makes it as a member does. Blocks.
  */
 public final class BackupFile {
@@ -50,7 +50,8 @@ public final class BackupFile {
                     Verdict.REFUSED,
                     file + " has a backup of "
                             + Instant.ofEpochMilli(earlier.takenMillis()).truncatedTo(ChronoUnit.SECONDS)
-                            + " that this cluster does not stem from, as after a restart without state files."
+                            + " whose writes this member may never have received, as during a split, or after a"
+                            + " restart with old state files or none."
                             + " Replacing it would lose " + lost + (lost == 1 ? " entry" : " entries")
                             + ". Import it first, export to another file, or replace it with " + option);
         }

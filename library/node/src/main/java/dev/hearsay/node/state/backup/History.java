@@ -12,20 +12,25 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The spans of time that a state stems from, which tell whether it continues a backup. They are entries of a reserved map, and so
- * last exactly as long as the data: in replicas, state files and backups.
+ * Tells whether a state has received the writes of a backup, although backups have no stamps and deletions are forgotten.
  *
- * <p>The first export opens a span at the oldest write. An import adds the backup's spans, but ends them when the backup was taken. So
- * two clusters that have imported the same file do not continue each other. The start of a span is also its name, which keeps a clock
- * that was set back from passing for an old cluster. Times are milliseconds since 1970. Not thread-safe.
+ * <p>Each process that exports has a <i>span</i>. It is open in that process's backups, and in the shared state it ends at the last of
+ * them. A state therefore continues a backup if it has the backup's open spans up to the backup's time. The other side of a split and an
+ * old state file lack that end, as they lack the writes. An import adds the same ends.
+ *
+ * <p>Spans are entries of a reserved map, and so last exactly as long as the data: in replicas, state files and backups. Release 0.10.0
+ * opened one span for the whole cluster, which stays open. Times are milliseconds since 1970. Not thread-safe.
  */
 public final class History {
     private static final long OPEN = Long.MAX_VALUE;
 
-    /** Each restore adds a span. Beyond this guess, the oldest ones are no longer passed on. */
+    /** Beyond this guess, the span that ended first is dropped. */
     private static final int MAX_SPANS = 100;
 
-    /** The end of each span, by its start. */
+    /** Names of processes' spans begin here, so that release 0.10.0 does not take one for a time. */
+    private static final long FIRST_NAME = 100_000_000_000_000_000L;
+
+    /** The end of each span, by its name. */
     private final TreeMap<Long, Long> spans = new TreeMap<>();
 
     /** Returns the history of a state. */
@@ -40,16 +45,16 @@ public final class History {
         if (entry.id().kind() != StateKind.MAP || !entry.id().collection().equals(ReservedMaps.HISTORY)) {
             return false;
         }
-        String start = entry.id().key().text();
+        String name = entry.id().key().text();
         String end = entry.value().text();
-        if (!entry.deleted() && start.matches("-?[0-9]{1,18}") && end.matches("(-?[0-9]{1,18})?")) {
-            add(Long.parseLong(start), end.isEmpty() ? OPEN : Long.parseLong(end));
+        if (!entry.deleted() && name.matches("-?[0-9]{1,18}") && end.matches("(-?[0-9]{1,18})?")) {
+            add(Long.parseLong(name), end.isEmpty() ? OPEN : Long.parseLong(end));
         }
         return true;
     }
 
-    private void add(long start, long end) {
-        spans.merge(start, end, Math::max);
+    private void add(long name, long end) {
+        spans.merge(name, end, Math::max);
         if (spans.size() > MAX_SPANS) {
             spans.entrySet().stream()
                     .min(Map.Entry.comparingByValue())
@@ -57,25 +62,24 @@ public final class History {
         }
     }
 
-    /** Returns whether a span lasts to the present. None does before the first export, or in a backup of release 0.9.0. */
-    public boolean isOpen() {
-        return spans.containsValue(OPEN);
+    /** Opens the span of the process with this replica number, for its export. */
+    public void open(long replica) {
+        add(FIRST_NAME + Math.floorMod(replica, 9 * FIRST_NAME), OPEN);
     }
 
-    /** Opens a span, and returns its entry. */
-    public Entry open(long startMillis) {
-        add(startMillis, OPEN);
-        return entry(startMillis, OPEN);
-    }
-
-    /** Returns what a state inherits by importing a backup with this history. */
-    History endedAt(long takenMillis) {
+    /** Returns what a state notes when it has exported or imported a backup with this history. */
+    public History endedAt(long takenMillis) {
         History ended = new History();
-        spans.forEach((start, end) -> ended.add(start, end == OPEN ? takenMillis : end));
-        if (!isOpen()) {
-            ended.add(takenMillis, takenMillis);
-        }
+        spans.forEach((name, end) -> ended.add(name, end == OPEN ? takenMillis : end));
+        openSpans(takenMillis).forEach(name -> ended.add(name, takenMillis));
         return ended;
+    }
+
+    /** A backup from before release 0.10.0 has no open span, so its time stands in for the name of one. */
+    private List<Long> openSpans(long takenMillis) {
+        List<Long> open =
+                spans.keySet().stream().filter(name -> reaches(name, OPEN)).toList();
+        return open.isEmpty() ? List.of(takenMillis) : open;
     }
 
     /** Returns the entries that the other history needs to include this one. */
@@ -86,26 +90,29 @@ public final class History {
                 .toList();
     }
 
-    /** Returns whether this history includes the state from which a backup was taken. */
-    boolean continues(History backup, long takenMillis) {
-        if (backup.isOpen()) {
-            return backup.spans.entrySet().stream()
-                    .allMatch(span -> span.getValue() != OPEN || reaches(span.getKey(), takenMillis));
-        }
-        // A backup of release 0.9.0 has only its time. If that release wrote both, nothing can be told.
-        return !isOpen() || spans.headMap(takenMillis, true).values().stream().anyMatch(end -> end >= takenMillis);
+    /** Returns the spans of a state that are beyond the most that it keeps. */
+    public static List<Entry> surplus(NavigableMap<EntryId, Entry> state) {
+        List<EntryId> kept = of(state).entries().stream().map(Entry::id).toList();
+        return Views.collection(state, StateKind.MAP, ReservedMaps.HISTORY).stream()
+                .filter(span -> !span.deleted() && !kept.contains(span.id()))
+                .toList();
     }
 
-    private boolean reaches(long start, long millis) {
-        return spans.getOrDefault(start, Long.MIN_VALUE) >= millis;
+    /** Returns whether this history includes the state from which a backup was taken. */
+    boolean continues(History backup, long takenMillis) {
+        return backup.openSpans(takenMillis).stream().allMatch(name -> reaches(name, takenMillis));
+    }
+
+    private boolean reaches(long name, long millis) {
+        return spans.getOrDefault(name, Long.MIN_VALUE) >= millis;
     }
 
     List<Entry> entries() {
         return beyond(new History());
     }
 
-    private static Entry entry(long start, long end) {
-        EntryId id = new EntryId(StateKind.MAP, ReservedMaps.HISTORY, Bytes.of(Long.toString(start)), 0);
+    private static Entry entry(long name, long end) {
+        EntryId id = new EntryId(StateKind.MAP, ReservedMaps.HISTORY, Bytes.of(Long.toString(name)), 0);
         return Entry.of(id, 0, 0, 0, end == OPEN ? Bytes.EMPTY : Bytes.of(Long.toString(end)));
     }
 }

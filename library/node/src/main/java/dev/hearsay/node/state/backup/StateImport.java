@@ -25,6 +25,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -32,13 +34,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One import, in three passes, of which only the last changes anything. The first checks the input and copies it to a temporary file. The
- * second checks that the state has room. The third writes. Each holds one batch in memory.
+ * second compares it with the state, for room and for cleared counters. The third writes. Each holds one batch in memory.
  */
 public final class StateImport {
     /** A batch is one turn of the node's loop and one batch of its store. Both limits are guesses that keep a turn at a few milliseconds. */
     private static final int BATCH_ENTRIES = 512;
 
     private static final int BATCH_BYTES = 1 << 18;
+
+    /** A failure names at most so many counters. */
+    private static final int MAX_NAMES = 1000;
 
     /** The member that an import writes to. */
     public interface Target {
@@ -54,8 +59,8 @@ public final class StateImport {
         /** Writes a batch when the member admits it, and completes with how many of its entries were needed. */
         CompletableFuture<Integer> write(Write.Restore batch);
 
-        /** Writes entries of its {@link History}. Completes normally even if there is no room for them. */
-        CompletableFuture<?> remember(List<Entry> spans);
+        /** Adds to its {@link History}. Completes normally even if there is no room for that. */
+        CompletableFuture<?> remember(History ended);
 
         /** Runs an action on a thread that may read files. */
         void execute(Runnable action);
@@ -67,6 +72,7 @@ public final class StateImport {
     private final FileChannel copy;
     private final long takenMillis;
     private final History history;
+    private final Set<String> inexact = new TreeSet<>();
     private long live;
     private long expired;
     private long written;
@@ -110,13 +116,21 @@ public final class StateImport {
         return result.whenComplete((imported, failure) -> deleteCopy());
     }
 
+    /** Returns the failure of an import that has written everything, but not certainly every count; otherwise null. */
+    public @Nullable IOException doubt() {
+        String message = "the import has written all entries, but counters were cleared, and the backup does not tell"
+                + " which counts that removed. Check the values of these (" + inexact.size() + "): "
+                + inexact.stream().limit(MAX_NAMES).toList();
+        return inexact.isEmpty() ? null : new HearsayIOException(Verdict.ABANDONED, message);
+    }
+
     private void writeNext(Batches batches, BooleanSupplier cancelled, CompletableFuture<Imported> result) {
         try {
             Write.Restore batch = batches.next();
             if (batch == null) {
                 // Last, because only a whole import continues the backup.
                 Imported imported = new Imported(Instant.ofEpochMilli(takenMillis), written, live - written, expired);
-                var _ = target.remember(history.endedAt(takenMillis).beyond(History.of(target.entries())))
+                var _ = target.remember(history.endedAt(takenMillis))
                         .whenComplete((done, failure) -> result.complete(imported));
             } else if (cancelled.getAsBoolean()) {
                 fail(result, new CancellationException("it was cancelled"));
@@ -189,12 +203,10 @@ public final class StateImport {
     private void checkValue(Entry entry) {
         EntryId id = entry.id();
         if (entry.value().length() > config.maxValueBytes()) {
-            throw new HearsayStateException(
-                    Verdict.REFUSED,
-                    "the backup does not fit: " + StateKind.text(id.kind()) + " '" + id.collection()
-                            + "' has a value of " + entry.value().length() + " bytes, and the limit is "
-                            + config.maxValueBytes()
-                            + ". Raise maxValueBytes (state_max_value) on all members");
+            throw noRoom(
+                    StateKind.text(id.kind()) + " '" + id.collection() + "' has a value of "
+                            + entry.value().length() + " bytes, and the limit is " + config.maxValueBytes(),
+                    "maxValueBytes (state_max_value)");
         }
     }
 
@@ -205,7 +217,9 @@ public final class StateImport {
         long bytes = state.values().stream().mapToLong(Entry::bytes).sum();
         Batches batches = new Batches();
         for (Write.Restore batch = batches.next(); batch != null; batch = batches.next()) {
-            for (Entry entry : RestorePlan.of(state, batch, wallMillis).written()) {
+            RestorePlan plan = RestorePlan.of(state, batch, wallMillis);
+            inexact.addAll(plan.inexact());
+            for (Entry entry : plan.written()) {
                 Entry known = state.get(entry.id());
                 entries += known == null ? 1 : 0;
                 bytes += entry.bytes() - (known == null ? 0 : known.bytes());
@@ -216,17 +230,18 @@ public final class StateImport {
 
     private void checkLimits(long entries, long bytes) {
         if (entries > config.maxEntries()) {
-            throw new HearsayStateException(
-                    Verdict.REFUSED,
-                    "the backup does not fit: the state would have more than " + config.maxEntries()
-                            + " entries. Raise maxEntries (state_max_entries) on all members");
+            throw noRoom(
+                    "the state would have more than " + config.maxEntries() + " entries",
+                    "maxEntries (state_max_entries)");
         }
         if (bytes > config.maxBytes()) {
-            throw new HearsayStateException(
-                    Verdict.REFUSED,
-                    "the backup does not fit: the state would take more than " + config.maxBytes()
-                            + " bytes. Raise maxBytes (state_max_bytes) on all members");
+            throw noRoom("the state would take more than " + config.maxBytes() + " bytes", "maxBytes (state_max_bytes)");
         }
+    }
+
+    private static HearsayStateException noRoom(String why, String setting) {
+        return new HearsayStateException(
+                Verdict.REFUSED, "the backup does not fit: " + why + ". Raise " + setting + " on all members");
     }
 
     /** One pass over the temporary file. */

@@ -3,6 +3,11 @@ package dev.hearsay.node.state.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.StateKind;
+import dev.hearsay.node.feature.ReservedMaps;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,7 +22,8 @@ class StoredHistoryTest {
 
     private static long exportNothing(OutputStream out, long historyBegins) throws IOException {
         History history = new History();
-        history.open(historyBegins);
+        EntryId span = new EntryId(StateKind.MAP, ReservedMaps.HISTORY, Bytes.of(Long.toString(historyBegins)), 0);
+        history.take(Entry.of(span, 0, 0, 0, Bytes.EMPTY));
         BackupWriter writer = new BackupWriter(out, BEGIN + 120_000);
         writer.write(history);
         return writer.finish();
