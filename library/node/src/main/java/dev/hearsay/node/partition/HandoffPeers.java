@@ -68,6 +68,9 @@ final class HandoffPeers {
     private final Outages outages;
     private PartitionMap map;
 
+    /** Whether no member answers. This member has then probed, and suspects, only a few of them. */
+    private boolean alone;
+
     /** Of the map; null until a question needs it. */
     private @Nullable MemberDigest digest;
 
@@ -91,19 +94,17 @@ final class HandoffPeers {
                 .anyMatch(name -> !isRunning(name) || outages.unresponsive().contains(name));
     }
 
-    /**
-     * Returns whether this member has been out of touch with most of its peers for longer than the failover delay.
-     *
-     * @param alone whether no member answers. This member has then probed, and suspects, only a few of them
-     */
-    boolean isCutOff(boolean alone, long now) {
+    /** Returns whether this member has been out of touch with most of its peers for longer than the failover delay. */
+    boolean isCutOff(long now) {
         List<String> missed = outages.unresponsive().stream()
                 .filter(name -> peers.containsKey(name) && !is(name, State.EXPIRED) && !is(name, State.GONE))
                 .toList();
         return missed.stream().anyMatch(name -> outages.mayHaveFailedOver(name, now))
-                && (alone
-                        || 2 * missed.size()
-                                > running().size() + in(State.SILENT).size());
+                && (alone || 2 * missed.size() > running().size() + silent().size());
+    }
+
+    void onAlone(boolean isAlone) {
+        alone = isAlone;
     }
 
     void onReacquired(long now) {
@@ -137,6 +138,10 @@ final class HandoffPeers {
 
     List<String> in(State state) {
         return select(peer -> peer.state == state);
+    }
+
+    List<String> silent() {
+        return in(State.SILENT);
     }
 
     /** Returns the peers that have been absent or silent since that time or longer. */

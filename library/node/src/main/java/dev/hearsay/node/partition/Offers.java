@@ -30,6 +30,7 @@ final class Offers {
     private final Map<Integer, Long> receiptsDue = new TreeMap<>();
 
     private boolean awaitsReceipts;
+    private @Nullable Discard stoppedFor;
 
     Offers(String self, Slots slots, Moves moves, Questions questions, HandoffClock clock, HandoffOutbox out) {
         this.self = self;
@@ -95,29 +96,30 @@ final class Offers {
     }
 
     /** Discards the copies of a stopped handoff, and asks the owners for the receipts that are still awaited. */
-    void askForReceipts(@Nullable Discard why, PartitionMap map) {
-        giveUpAll(why);
+    void askForReceipts(PartitionMap map) {
+        giveUpAll(awaitsReceipts);
         offer(slots.all().stream().filter(Slot::hasSentState).toList(), map);
     }
 
-    void giveUpAll(@Nullable Discard why) {
-        List.copyOf(slots.all()).forEach(slot -> giveUp(slot, why));
+    void onStopped(@Nullable Discard why) {
+        stoppedFor = why;
     }
 
-    /** Says whether a stopped handoff waits a moment for the owners to confirm the states that it has sent. */
-    void awaitReceipts(boolean awaits) {
-        awaitsReceipts = awaits;
+    /** @param withReceipts whether to wait a moment for the owners to confirm the states that were sent */
+    void giveUpAll(boolean withReceipts) {
+        awaitsReceipts = withReceipts;
+        List.copyOf(slots.all()).forEach(this::giveUp);
     }
 
     /** Discards a copy, unless it may just have arrived. Owners confirm only when asked, and releases outlast the leave. */
-    void giveUp(Slot slot, @Nullable Discard why) {
+    void giveUp(Slot slot) {
         long now = clock.nanos();
         if (awaitsReceipts
                 && slot.hasSentState()
                 && receiptsDue.computeIfAbsent(slot.partition, any -> now + RECEIPT_NANOS) - now > 0) {
             clock.wakeIn(Timer.Kind.RECEIPT, HandoffClock.FIRST_RETRY_NANOS);
         } else {
-            releaseOrDrop(slot, why);
+            releaseOrDrop(slot, stoppedFor);
         }
     }
 

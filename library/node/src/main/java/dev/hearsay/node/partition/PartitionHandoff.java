@@ -54,13 +54,40 @@ final class PartitionHandoff {
     private static final long OUTDATED_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /**
-     * RUNNING becomes LEAVING with {@link #leave}. Both become STOPPED when nothing is left to give, when the time is up,
-     * or when the node stops or announces a restart.
+     * What the handoff works towards. Only a running one acquires partitions.
+     *
+     * <pre>
+     *   from               to        when
+     *   Running            Leaving   {@link #leave}
+     *   Leaving            Stranded  the map is empty, the wait for a new owner is over, and the states may stay
+     *   Leaving, Stranded  Stopped   nothing is left to give, or the wait is over and the states may not stay
+     *   any                Stopped   {@link #stop}: the node stops or restarts, or another handoff takes this one's place
+     * </pre>
      */
-    private enum Phase {
-        RUNNING,
-        LEAVING,
-        STOPPED
+    private sealed interface Phase {}
+
+    private record Running() implements Phase {}
+
+    /** @param mayStay whether states without a new owner stay, because the node runs on and may still meet one */
+    private record Leaving(boolean mayStay) implements Phase {}
+
+    /** The leave has stopped waiting. Its states go to any member that enters the map. */
+    private record Stranded(boolean mayStay, Discard why) implements Phase {}
+
+    /** @param successors whom a member must ask that has missed the leave */
+    private record Stopped(List<Holder> successors) implements Phase {}
+
+    /**
+     * Whether other members may have taken this node's partitions over. That can happen in any phase.
+     *
+     * <pre>
+     *   IN_TOUCH  to CUT_OFF   the failover delay has passed while this node was out of touch with most of its peers
+     *   CUT_OFF   to IN_TOUCH  a member answers again or has ended, or a long pause ends: see {@link #reacquire}
+     * </pre>
+     */
+    private enum Contact {
+        IN_TOUCH,
+        CUT_OFF
     }
 
     private final String self;
@@ -75,25 +102,13 @@ final class PartitionHandoff {
     private final Offers offers;
     private final Slots slots;
     private PartitionMap map;
-    private Phase phase = Phase.RUNNING;
+    private Phase phase = new Running();
+    private Contact contact = Contact.IN_TOUCH;
+
+    /** The driver's last word on what this node may acquire. Like the map, it is an input. */
     private Arrival.Stage arrival = Arrival.Stage.HELD;
+
     private @Nullable Survey survey;
-    private @Nullable Discard stoppedFor;
-
-    /** Whether a leave that finds no heir keeps its states, because the node runs on and may still meet one. */
-    private boolean mayStrand;
-
-    /** Why that leave has stopped waiting. Its states are then <i>stranded</i>, and go to any member that enters the map. */
-    private @Nullable Discard strandedFor;
-
-    /** Whether the failover delay has passed while this node was out of touch with at least half of the members. */
-    private boolean cutOff;
-
-    /** Whether no member answers or contacts this node. */
-    private boolean alone;
-
-    /** Once stopped: whom a member must ask that has missed the leave. */
-    private List<Holder> successors = List.of();
 
     PartitionHandoff(
             String self,
@@ -135,8 +150,8 @@ final class PartitionHandoff {
                 slots.acquireIfComplete(slot, clock.time());
             });
         }
-        if (phase == Phase.LEAVING && (slots.isEmpty() || lacksHeir())) {
-            strandOrStop(Discard.NO_HEIR);
+        if (isLeaving() && (slots.isEmpty() || lacksHeir())) {
+            endWait(Discard.NO_HEIR, true);
         }
 
         questions.begin(question -> out.ask(
@@ -150,7 +165,7 @@ final class PartitionHandoff {
                 transfer -> out.take(
                         transfer,
                         new Inventory(map, self, List.of(transfer.wanted())).withAllowance(transfer.allowance())));
-        if (phase == Phase.STOPPED && slots.isEmpty()) {
+        if (phase instanceof Stopped && slots.isEmpty()) {
             out.ended();
         } else if (isStranded() && slots.all().stream().allMatch(slot -> slot.is(State.RELEASED))) {
             out.stranded();
@@ -163,9 +178,7 @@ final class PartitionHandoff {
 
     /** The failover delay limits the wait for a holder, but only the leave's own time limits the wait for a successor. */
     private List<String> awaitedPeers() {
-        return phase == Phase.LEAVING && map.members().isEmpty()
-                ? peers.mayBeHung()
-                : peers.in(HandoffPeers.State.SILENT);
+        return isLeaving() && map.members().isEmpty() ? peers.mayBeHung() : peers.silent();
     }
 
     /**
@@ -174,14 +187,15 @@ final class PartitionHandoff {
      * @param retagged whether this member has changed its tags since its start
      */
     void follow(PartitionMap next, List<ClusterMember> members, Arrival.Stage stage, boolean retagged) {
-        if (phase == Phase.STOPPED) {
+        if (phase instanceof Stopped) {
             return;
         }
-        List<String> silent = peers.in(HandoffPeers.State.SILENT);
+        List<String> silent = peers.silent();
         boolean changed = stage != arrival || next.version() != map.version() || clock.isIdle();
         noteCutOff();
         // Any member shows the end of an isolation. The one that has held the partitions meanwhile may be gone.
-        boolean returns = cutOff && (peers.lacksAnyOf(members) || !map.members().containsAll(next.members()));
+        boolean returns = contact == Contact.CUT_OFF
+                && (peers.lacksAnyOf(members) || !map.members().containsAll(next.members()));
         peers.follow(next, members, clock.nanos());
         moves.follow(self, map, next, clock.nanos());
         boolean entersEmptyMap = peers.inMap(self)
@@ -197,7 +211,7 @@ final class PartitionHandoff {
         if (returns) {
             reacquire();
         }
-        List<String> stillSilent = peers.in(HandoffPeers.State.SILENT);
+        List<String> stillSilent = peers.silent();
         stillSilent.stream().filter(member -> !silent.contains(member)).forEach(out::dial);
         if (changed || returns || !stillSilent.equals(silent)) {
             restart();
@@ -213,7 +227,7 @@ final class PartitionHandoff {
                 case RETRY -> attempt();
                 case CHECK -> check();
                 case LEAVE -> timeOut();
-                case RECEIPT -> offers.askForReceipts(stoppedFor, map);
+                case RECEIPT -> offers.askForReceipts(map);
             }
         }
     }
@@ -227,7 +241,7 @@ final class PartitionHandoff {
             peers.endSilence(member, HandoffPeers.State.EXPIRED);
             restart();
         }
-        if (cutOff) {
+        if (contact == Contact.CUT_OFF) {
             // If those peers have ended meanwhile, only a refusal shows the end of the isolation.
             peers.in(HandoffPeers.State.EXPIRED).forEach(out::dial);
         }
@@ -239,23 +253,24 @@ final class PartitionHandoff {
     }
 
     void onGone(String member) {
-        if (phase != Phase.STOPPED && (cutOff ? peers.mayBeHung() : awaitedPeers()).contains(member)) {
+        List<String> awaited = contact == Contact.CUT_OFF ? peers.mayBeHung() : awaitedPeers();
+        if (!(phase instanceof Stopped) && awaited.contains(member)) {
             noteCutOff();
             peers.onGone(member, clock.nanos());
-            if (cutOff) {
+            if (contact == Contact.CUT_OFF) {
                 reacquire();
             }
             restart();
         }
     }
 
-    void onAlone(boolean isAlone) {
+    void onAlone(boolean alone) {
         noteCutOff();
-        alone = isAlone;
+        peers.onAlone(alone);
     }
 
     private void noteCutOff() {
-        cutOff |= peers.isCutOff(alone, clock.nanos());
+        contact = peers.isCutOff(clock.nanos()) ? Contact.CUT_OFF : contact;
     }
 
     /** This process has just resumed after a pause. */
@@ -268,7 +283,7 @@ final class PartitionHandoff {
 
     /** Releases the partitions that stay here. The survey that follows acquires them again. */
     private void reacquire() {
-        cutOff = false;
+        contact = Contact.IN_TOUCH;
         peers.onReacquired(clock.nanos());
         slots.all().stream().filter(slot -> wants(slot.partition)).forEach(slot -> slot.release(out));
     }
@@ -280,7 +295,7 @@ final class PartitionHandoff {
     }
 
     private boolean wants(int partition) {
-        return phase == Phase.RUNNING && owns(partition);
+        return phase instanceof Running && owns(partition);
     }
 
     private void cancel() {
@@ -289,7 +304,7 @@ final class PartitionHandoff {
         transfers.cancel();
         clock.cancel(Timer.Kind.RETRY);
         for (Slot slot : slots.all()) {
-            if (phase != Phase.STOPPED && slot.source().filter(peers::isRunning).isPresent()) {
+            if (!(phase instanceof Stopped) && slot.source().filter(peers::isRunning).isPresent()) {
                 continue;
             }
             slot.cancel();
@@ -300,7 +315,10 @@ final class PartitionHandoff {
         slots.all().removeIf(slot -> !slot.hasCopy() && slot.transfers.isEmpty());
     }
 
-    /** Begins anew, because answers from before this moment may be wrong. */
+    /**
+     * Begins a new attempt, because answers from before this moment may be wrong. That is so when the map, the arrival, the phase
+     * or the silent peers have changed, when this node was frozen or cut off, and when a transfer ends that it no longer wants.
+     */
     private void restart() {
         cancel();
         clock.onRestart();
@@ -310,7 +328,7 @@ final class PartitionHandoff {
 
     /** Asks for the partitions that this node lacks, and offers those that it should not have. */
     private void attempt() {
-        if (phase == Phase.RUNNING && arrival != Arrival.Stage.HELD) {
+        if (phase instanceof Running && arrival != Arrival.Stage.HELD) {
             List<Slot> wanted = new ArrayList<>();
             for (int partition : map.ownedBy(self)) {
                 Slot slot = slots.findOrAdd(partition);
@@ -428,8 +446,8 @@ final class PartitionHandoff {
         Slot slot = slots.find(partition).orElseThrow();
         slots.onLoadEnded(partition);
         slot.onReleased(state, out);
-        if (phase == Phase.STOPPED) {
-            offers.giveUp(slot, stoppedFor);
+        if (phase instanceof Stopped) {
+            offers.giveUp(slot);
         } else if (owns(partition)) {
             clock.onProgress();
             clock.wakeIn(Timer.Kind.RETRY, HandoffClock.FIRST_RETRY_NANOS);
@@ -440,8 +458,8 @@ final class PartitionHandoff {
 
     Inventory onInventory(String from, Inventory asked) {
         long unmoved = moves.unmovedNanos(asked.items(), clock.nanos());
-        if (phase == Phase.STOPPED && slots.isEmpty()) {
-            List<Holder> awaited = successors.stream()
+        if (phase instanceof Stopped stopped && slots.isEmpty()) {
+            List<Holder> awaited = stopped.successors.stream()
                     .filter(holder -> holder.until() - clock.nanos() > 0)
                     .toList();
             return asked.emptyReply(self).withUnmoved(unmoved).withHolders(awaited);
@@ -455,11 +473,11 @@ final class PartitionHandoff {
                             .map(item -> Item.none(item.partition()).reserve())
                             .toList());
         }
-        List<String> silent = peers.in(HandoffPeers.State.SILENT);
+        List<String> silent = peers.silent();
         peers.onAsked(from, clock.nanos());
         checks.onInventory(from, asked, map);
         checks.reportAbsentOwners(map);
-        if (phase != Phase.STOPPED && !peers.in(HandoffPeers.State.SILENT).equals(silent)) {
+        if (!(phase instanceof Stopped) && !peers.silent().equals(silent)) {
             restart();
         }
         List<Item> items = new ArrayList<>();
@@ -553,11 +571,15 @@ final class PartitionHandoff {
     // ---- the end
 
     /** Acquires nothing more, and stops when others have this node's partitions or at {@link #timeOut}. */
-    void leave(boolean mayStrand) {
-        this.mayStrand = mayStrand;
-        if (phase == Phase.RUNNING) {
-            phase = Phase.LEAVING;
-            restart();
+    void leave(boolean mayStay) {
+        switch (phase) {
+            case Running _ -> {
+                phase = new Leaving(mayStay);
+                restart();
+            }
+            case Leaving _ -> phase = new Leaving(mayStay);
+            case Stranded stranded -> phase = new Stranded(mayStay, stranded.why);
+            case Stopped _ -> {}
         }
     }
 
@@ -567,25 +589,30 @@ final class PartitionHandoff {
 
     /** Ends the leave's wait. A {@code leaveTimeout} of the application also rules out a later move. */
     void timeOut() {
-        mayStrand &= settings.explicitLeaveTimeout() == null;
-        strandOrStop(Discard.LEAVE_TIMEOUT);
+        endWait(Discard.LEAVE_TIMEOUT, settings.explicitLeaveTimeout() == null);
     }
 
-    private void strandOrStop(Discard why) {
-        if (!mayStrand || !map.members().isEmpty() || slots.isEmpty()) {
-            stop(why);
-        } else if (strandedFor == null) {
-            strandedFor = why;
+    private void endWait(Discard why, boolean mayMoveLater) {
+        boolean ownerless = mayMoveLater && map.members().isEmpty() && !slots.isEmpty();
+        switch (phase) {
+            case Leaving(boolean mayStay) when mayStay && ownerless -> phase = new Stranded(true, why);
+            case Stranded stranded when stranded.mayStay && ownerless -> {}
+            case Running _, Leaving _, Stranded _, Stopped _ -> stop(why);
         }
     }
 
-    boolean isStranded() {
-        return phase == Phase.LEAVING && strandedFor != null;
+    private boolean isLeaving() {
+        return phase instanceof Leaving || isStranded();
     }
 
+    boolean isStranded() {
+        return phase instanceof Stranded;
+    }
+
+    /** Discards the stranded states, unless a member has entered the map. */
     void discardWithoutHeir() {
-        if (map.members().isEmpty()) {
-            stop(strandedFor);
+        if (phase instanceof Stranded stranded && map.members().isEmpty()) {
+            stop(stranded.why);
         }
     }
 
@@ -594,10 +621,11 @@ final class PartitionHandoff {
      * {@code onRelease} or a receipt.
      */
     int unsettled() {
-        if (isStranded()) {
-            return (int) slots.all().stream().filter(Slot::mayHaveData).count();
-        }
-        return phase == Phase.STOPPED ? slots.all().size() : 0;
+        return switch (phase) {
+            case Running _, Leaving _ -> 0;
+            case Stranded _ -> (int) slots.all().stream().filter(Slot::mayHaveData).count();
+            case Stopped _ -> slots.all().size();
+        };
     }
 
     /** Ends all work at once. The states wait until they are taken. */
@@ -607,15 +635,13 @@ final class PartitionHandoff {
 
     /** Releases everything, and hands nothing over. The reason is null if a successor has the states. */
     void stop(@Nullable Discard why) {
-        if (phase != Phase.STOPPED) {
-            phase = Phase.STOPPED;
-            stoppedFor = why;
-            successors = peers.successors(clock.nanos());
+        if (!(phase instanceof Stopped)) {
+            phase = new Stopped(peers.successors(clock.nanos()));
+            offers.onStopped(why);
             cancel();
             clock.stop();
         }
-        offers.awaitReceipts(why == Discard.LEAVE_TIMEOUT && !map.members().isEmpty());
-        offers.giveUpAll(stoppedFor);
+        offers.giveUpAll(why == Discard.LEAVE_TIMEOUT && !map.members().isEmpty());
     }
 
     /** Takes over the states of an earlier handoff on this node, and stops that. Returns false if they do not fit. */

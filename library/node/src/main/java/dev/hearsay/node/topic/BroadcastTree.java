@@ -1,6 +1,5 @@
 package dev.hearsay.node.topic;
 
-import dev.hearsay.core.membership.Incarnation;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * <p>It differs from Plumtree in three ways. Edges start lazy, so the first message is not flooded. Each publisher has
  * its own tree, so publishers do not prune each other's edges. Messages are relayed in order, so an announcement is a
  * range, and the latest one makes up for all that were lost.
+ *
+ * <p>{@link ParentChoice} has the states of the parent, {@link Edge} those of a neighbor, and {@link Session} orders the
+ * streams of a publisher.
  */
 final class BroadcastTree {
 
@@ -23,11 +25,25 @@ final class BroadcastTree {
     /** The same for backups, whose announcements cross zones and are rarely needed. A guess. */
     private static final long BACKUP_PAUSE_NANOS = 1_000_000_000;
 
-    /** How much younger than it is a message may look, after it has waited in the socket of a paused process. */
-    private static final long MAX_HIDDEN_AGE_NANOS = 600_000_000_000L;
+    /**
+     * How far this node has got in the stream.
+     *
+     * <pre>
+     * NEW         to POSITIONED   the parent says where it begins, this node publishes, or a record names the stream's end
+     * POSITIONED  to FLOWING      the first message arrives, unless it must wait for an earlier session
+     * any         to CLOSED       the topic forgets the stream
+     * </pre>
+     *
+     * A gap moves the position, but not the state. Only a POSITIONED or FLOWING node announces the stream.
+     */
+    private enum State {
+        NEW,
+        POSITIONED,
+        FLOWING,
+        CLOSED
+    }
 
-    /** The age of a stream that has brought neither a message nor a gap. Once it has ended, it concerns nobody. */
-    private static final long LONG_AGO_NANOS = Long.MAX_VALUE / 4;
+    final Session session;
 
     private final TopicContext context;
     private final LocalTopic topic;
@@ -35,24 +51,13 @@ final class BroadcastTree {
     private final MessageLog log;
     private final ParentChoice parent;
     private final Map<String, Edge> edges = new LinkedHashMap<>();
+    private State state = State.NEW;
 
     /** Messages before this one are older than the node's subscription. */
     private long liveFrom;
 
-    /** The highest that was heard of the publishing process; 0 if none. */
-    private long incarnation;
-
-    /** Whether the member list has had the publishing process. */
-    private boolean listed;
-
-    /** Whether the publisher has recorded where the stream ends. */
-    private boolean endKnown;
-
-    private long lastPublished;
-    private boolean announcePaused;
-    private boolean backupsDue;
-    private boolean closed;
-    private boolean flowing;
+    private boolean announceTimerSet;
+    private boolean backupTimerSet;
 
     BroadcastTree(TopicContext context, LocalTopic topic, StreamId id) {
         this.context = context;
@@ -60,7 +65,7 @@ final class BroadcastTree {
         this.id = id;
         this.log = new MessageLog(context.retention());
         this.parent = new ParentChoice(context, this);
-        this.lastPublished = context.now() - LONG_AGO_NANOS;
+        this.session = new Session(context, topic, this, id);
     }
 
     StreamId id() {
@@ -79,8 +84,8 @@ final class BroadcastTree {
         return topic.subscribedAt();
     }
 
-    long quietNanos() {
-        return context.now() - lastPublished;
+    boolean isClosed() {
+        return state == State.CLOSED;
     }
 
     /** Returns the first message for a listener that subscribes at this moment. */
@@ -88,51 +93,13 @@ final class BroadcastTree {
         return Math.max(log.first(), Math.max(liveFrom, log.next()) - history);
     }
 
-    boolean followsEarlierSession() {
-        return !flowing && !topic.sessionsBefore(id).isEmpty();
+    /** Returns whether the first message is still to come, and may have to wait for an earlier session. */
+    boolean mayAwaitEarlierSession() {
+        return state != State.FLOWING && !topic.treesBefore(id).isEmpty();
     }
 
-    long incarnation() {
-        return topic.publishes(this) ? context.directory().incarnation() : incarnation;
-    }
-
-    /**
-     * Compares two sessions of a publisher. Membership decides if it has listed both processes. Otherwise incarnations
-     * do, which rise even if the publisher's clock was set back; session numbers do not.
-     */
-    boolean follows(BroadcastTree other) {
-        boolean current = isCurrent();
-        if (current != other.isCurrent() && (current ? other.listed : listed)) {
-            return current;
-        }
-        return (comparable(other) && incarnation() != other.incarnation())
-                ? Incarnation.newer(incarnation(), other.incarnation())
-                : id.session() > other.id.session();
-    }
-
-    private boolean isCurrent() {
-        return context.directory().listsProcessOf(id);
-    }
-
-    private boolean comparable(BroadcastTree other) {
-        return incarnation() != 0 && other.incarnation() != 0;
-    }
-
-    /** A session that publishes long after its successor is alive, whatever the numbers say. */
-    private boolean overtaken(long published) {
-        BroadcastTree last = topic.lastDelivered(id.publisher());
-        return last != null
-                && last != this
-                && last.follows(this)
-                && published - last.lastPublished < (comparable(last) ? MAX_HIDDEN_AGE_NANOS : 0);
-    }
-
-    /** A restarted publisher's messages wait for those of its former process. */
-    boolean awaitsEarlierSession() {
-        return topic.sessionsBefore(id).stream().anyMatch(earlier -> follows(earlier) && earlier.expectsMore());
-    }
-
-    private boolean expectsMore() {
+    /** Returns whether a member offers messages that this node lacks. */
+    boolean expectsMore() {
         return edges().stream().anyMatch(edge -> edge.ahead() && !edge.stale());
     }
 
@@ -145,86 +112,46 @@ final class BroadcastTree {
         return hasEdge(member) && edge(member).caughtUp();
     }
 
-    /** Skips to the end of the stream. Returns false instead while a member offers more messages. */
-    boolean settle(SessionEnd end) {
-        endKnown = true;
-        if (log.next() >= end.next()) {
-            return true;
-        }
-        if (expectsMore()) {
-            return false;
-        }
-        incarnation = end.incarnation();
-        skipTo(end.next());
-        return true;
-    }
-
-    /** Tells listeners that the publisher is gone. Returns false instead while a member offers more messages. */
-    boolean breakOff() {
-        if (closed || endKnown) {
-            return true;
-        }
-        if (expectsMore()) {
-            return false;
-        }
-        topic.onBrokenOff(id, Math.max(1, log.next()));
-        return true;
-    }
-
-    private void skipTo(long sequence) {
+    /** Reports the messages before a sequence as a gap, and goes on there. */
+    void skipTo(long sequence) {
         onGap(Math.max(1, log.next()), sequence - 1);
-        log.restartAt(sequence, context.now());
+        moveTo(sequence, context.now());
         spread();
     }
 
     /** Starts at a sequence, which is history up to {@code live}. */
     void start(long sequence, long live) {
         liveFrom = live;
-        log.restartAt(sequence, live < sequence ? context.now() : subscribedAt());
+        moveTo(sequence, live < sequence ? context.now() : subscribedAt());
         topic.onStart(this);
         if (live < sequence) {
             onGap(live, sequence - 1);
         }
     }
 
-    /** A gap does not show the age of its messages. Whoever has subscribed by now may have missed them too. */
+    private void moveTo(long sequence, long time) {
+        log.restartAt(sequence, time);
+        state = state == State.NEW ? State.POSITIONED : state;
+    }
+
     private void onGap(long first, long last) {
-        if (!flowing) {
-            lastPublished = context.now() - LocalTopic.ENDED_HISTORY_NANOS;
+        if (state != State.FLOWING) {
+            session.onGapBeforeAnyMessage();
         }
         topic.onGap(id, first, last);
     }
 
     void append(Batch batch, long published) {
-        noteListing();
-        lastPublished = published;
-        flowing = true;
+        session.onMessage(published);
+        state = State.FLOWING;
         long first = log.next();
         log.append(batch, published);
         spread();
-        if (!overtaken(published)) {
-            topic.onMessages(this, first, batch);
-        } else {
-            // A parent that was still fetching the history has reported its end too early. No message looks older than
-            // it is. A message of this member's former process is history, however young its travel makes it look.
-            boolean history = published - subscribedAt() < 0 || topic.isOfPredecessor(id);
-            topic.onOvertaken(id, first, log.next() - 1, history ? log.next() : liveFrom);
-        }
-    }
-
-    private void noteListing() {
-        if (!listed && isCurrent()) {
-            listed = true;
-            if (!topic.publishes(this)) {
-                context.publishers().watch(this);
-            }
-        }
+        topic.deliver(session, first, batch, published, liveFrom);
     }
 
     void onFrame(String member, TopicHead head, byte[] body) {
-        if (incarnation == 0 || (head.incarnation() != 0 && Incarnation.newer(head.incarnation(), incarnation))) {
-            incarnation = head.incarnation();
-        }
+        session.onIncarnation(head.incarnation());
         Edge edge = edge(member);
         edge.onHead(head);
         switch (head.type()) {
@@ -247,7 +174,7 @@ final class BroadcastTree {
             return;
         }
         parent.onPushing();
-        if (!log.started()) {
+        if (state == State.NEW) {
             long live = Math.max(1, head.detail());
             if (live >= head.sequence() || !parent.avoidGap(edge)) {
                 start(head.sequence(), live);
@@ -269,7 +196,7 @@ final class BroadcastTree {
 
     private void onGossip(Edge edge, TopicHead head, Batch batch) {
         Batch news = log.continuation(head.sequence(), batch);
-        if (!flowing && awaitsEarlierSession()) {
+        if (state != State.FLOWING && session.awaitsEarlier()) {
             parent.forget(edge);
         } else if (news != null) {
             context.counters().add(TopicCount.DUPLICATES, batch.count() - news.count());
@@ -286,26 +213,26 @@ final class BroadcastTree {
 
     /** The publisher waits to hear that somebody has its messages. */
     private void confirm(Edge edge) {
-        if (log.started() && edge.member().equals(id.publisher())) {
+        if (state != State.NEW && edge.member().equals(id.publisher())) {
             edge.announce();
         }
     }
 
     private void spread() {
         edges.values().forEach(context.scheduler()::wake);
-        if (!announcePaused) {
+        if (!announceTimerSet) {
             announceAndPause();
         }
     }
 
     private void announceAndPause() {
         announceNews();
-        announcePaused = true;
+        announceTimerSet = true;
         long announced = log.next();
         context.loop()
                 .schedule(
                         () -> {
-                            announcePaused = false;
+                            announceTimerSet = false;
                             if (log.next() > announced) {
                                 announceAndPause();
                             }
@@ -320,14 +247,14 @@ final class BroadcastTree {
                 edge(member).announceNews();
             }
         }
-        if (!backupsDue && !backups.isEmpty()) {
-            backupsDue = true;
+        if (!backupTimerSet && !backups.isEmpty()) {
+            backupTimerSet = true;
             context.loop().schedule(this::announceToBackups, BACKUP_PAUSE_NANOS);
         }
     }
 
     private void announceToBackups() {
-        backupsDue = false;
+        backupTimerSet = false;
         topic.backups().stream()
                 .filter(this::concerns)
                 .forEach(member -> edge(member).announceNews());
@@ -336,7 +263,7 @@ final class BroadcastTree {
     /** Returns the edge to the publisher, if that runs and has not said lately what it holds. */
     @Nullable Edge publisherWithoutOffer() {
         String publisher = id.publisher();
-        if (!isCurrent()
+        if (!session.isCurrent()
                 || !context.directory().live(publisher)
                 || publisher.equals(context.directory().self())) {
             return null;
@@ -349,9 +276,9 @@ final class BroadcastTree {
         return topic.isDetour(edge.member(), id);
     }
 
-    /** A retired stream concerns those that may have missed its end. Telling later subscribers would keep it for ever. */
+    /** Returns whether this node announces the stream to a member. */
     boolean concerns(String member) {
-        return log.started() && !closed && (!topic.isRetired(this) || topic.subscribedDuring(member, this));
+        return (state == State.POSITIONED || state == State.FLOWING) && session.concerns(member);
     }
 
     /** Repeats the announcement, in case the member has forgotten it. */
@@ -424,8 +351,8 @@ final class BroadcastTree {
 
     /** The stream is forgotten. */
     void close() {
-        closed = true;
-        context.publishers().forget(this);
+        state = State.CLOSED;
+        context.publishers().forget(session);
         log.clear();
         edges.values().forEach(context.scheduler()::cancel);
         edges.values().forEach(parent::forget);
@@ -434,6 +361,6 @@ final class BroadcastTree {
 
     private Edge edge(String member) {
         return edges.computeIfAbsent(
-                member, name -> new Edge(context, id, log, this::incarnation, topic::onCatchingUp, name));
+                member, name -> new Edge(context, id, log, session::incarnation, topic::onCatchingUp, name));
     }
 }

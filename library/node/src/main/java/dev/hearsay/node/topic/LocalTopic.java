@@ -24,10 +24,8 @@ final class LocalTopic {
     /** Beyond this, an ended stream is forgotten. If none has ended, frames of a new one are dropped. */
     static final int MAX_STREAMS = 4096;
 
-    /** How long messages stay for repair, and how long the history of an ended stream stays. Both are guesses. */
+    /** How long messages stay for repair. A guess. */
     private static final long REPAIR_NANOS = Duration.ofMinutes(5).toNanos();
-
-    static final long ENDED_HISTORY_NANOS = Duration.ofMinutes(10).toNanos();
 
     /** A listener, the first message that it wants of each stream, and the streams that it has heard of. */
     private record Follower(Inbox inbox, int history, Map<StreamId, Long> starts, Set<StreamId> begun) {
@@ -60,7 +58,7 @@ final class LocalTopic {
     private final List<Follower> followers = new ArrayList<>();
 
     /** By publisher, the session of the last message that listeners got. */
-    private final Map<String, BroadcastTree> lastDelivered = new HashMap<>();
+    private final Map<String, Session> lastDelivered = new HashMap<>();
 
     /**
      * The subscribers that are declared failed, and whether publishes have waited since before that verdict. Such a
@@ -117,7 +115,7 @@ final class LocalTopic {
         return trees.values();
     }
 
-    Collection<BroadcastTree> sessionsBefore(StreamId id) {
+    Collection<BroadcastTree> treesBefore(StreamId id) {
         return trees.subMap(id.withSession(Long.MIN_VALUE), id).values();
     }
 
@@ -126,23 +124,23 @@ final class LocalTopic {
     }
 
     /** Returns whether the stream has this member's name, and ended before this member's subscription. */
-    boolean isOfPredecessor(StreamId stream) {
+    private boolean isOfPredecessor(StreamId stream) {
         return stream.publisher().equals(context.directory().self())
                 && (own == null || !own.id().equals(stream));
     }
 
-    @Nullable BroadcastTree lastDelivered(String publisher) {
-        return lastDelivered.get(publisher);
+    /** Returns the session of the publisher's last message that listeners got, or the given one before the first. */
+    Session lastDelivered(Session session) {
+        return lastDelivered.getOrDefault(session.id.publisher(), session);
     }
 
-    /** Returns whether the member subscribed before the stream's history ended. The clocks may differ by that history. */
-    boolean subscribedDuring(String member, BroadcastTree tree) {
+    boolean hasSubscribedFor(String member, long nanos) {
         Bytes subscription = subscribers.get(member);
-        long ended = context.directory().poolMillis() - (tree.quietNanos() - ENDED_HISTORY_NANOS) / 1_000_000;
-        return subscription != null && Directory.startMillis(subscription) < ended;
+        return subscription != null
+                && Directory.startMillis(subscription) < context.directory().poolMillis() - nanos / 1_000_000;
     }
 
-    private Collection<BroadcastTree> sessionsAfter(StreamId id) {
+    Collection<BroadcastTree> treesAfter(StreamId id) {
         return trees.subMap(id, false, id.withSession(Long.MAX_VALUE), true).values();
     }
 
@@ -156,7 +154,7 @@ final class LocalTopic {
     }
 
     boolean isPastRepair() {
-        return own == null || own.quietNanos() > REPAIR_NANOS;
+        return own == null || own.session.quietNanos() > REPAIR_NANOS;
     }
 
     boolean involves(String member) {
@@ -208,8 +206,8 @@ final class LocalTopic {
         followers.add(follower);
         table.touch(this);
         List<BroadcastTree> inOrder = new ArrayList<>(trees());
-        if (inOrder.stream().allMatch(tree -> tree.incarnation() != 0)) {
-            inOrder.sort(Comparator.comparingLong(BroadcastTree::incarnation));
+        if (inOrder.stream().allMatch(tree -> tree.session.incarnation() != 0)) {
+            inOrder.sort(Comparator.comparingLong(tree -> tree.session.incarnation()));
         }
         for (BroadcastTree tree : inOrder) {
             long start = tree.startFor(history);
@@ -237,7 +235,7 @@ final class LocalTopic {
     /** Returns the end of this member's session, or null if this member has published nothing. */
     @Nullable SessionEnd endSession() {
         ownEnded = true;
-        return own == null ? null : new SessionEnd(own.id(), own.log().next(), subscribedBy, own.incarnation());
+        return own == null ? null : new SessionEnd(own.id(), own.log().next(), subscribedBy, own.session.incarnation());
     }
 
     /** Returns whether each known subscriber has confirmed all messages of this member. */
@@ -255,7 +253,7 @@ final class LocalTopic {
             return true;
         }
         BroadcastTree tree = known == null ? addTree(end.stream()) : known;
-        return tree != null && (tree == own || tree.settle(end));
+        return tree != null && (tree == own || tree.session.settle(end));
     }
 
     private @Nullable BroadcastTree addTree(StreamId stream) {
@@ -306,12 +304,24 @@ final class LocalTopic {
         }
     }
 
-    void onMessages(BroadcastTree tree, long first, Batch batch) {
-        StreamId stream = tree.id();
-        lastDelivered.put(stream.publisher(), tree);
+    /**
+     * Gives listeners the messages, or a gap if they have had a later session's. History is a gap only to a listener that
+     * has begun the stream.
+     */
+    void deliver(Session session, long first, Batch batch, long published, long liveFrom) {
+        StreamId stream = session.id;
+        long next = first + batch.count();
+        if (session.isOvertaken(published)) {
+            // The parent may have reported the history's end too early, but no message looks older than it is.
+            // A message of this member's former process is history, however young its travel makes it look.
+            long live = published - subscribedAt < 0 || isOfPredecessor(stream) ? next : Math.max(first, liveFrom);
+            followers.forEach(each -> each.gap(stream, each.begun.contains(stream) ? first : live, next - 1));
+            return;
+        }
+        lastDelivered.put(stream.publisher(), session);
         for (Follower follower : followers) {
             long start = Math.max(first, follower.starts.getOrDefault(stream, 0L));
-            if (start < first + batch.count()) {
+            if (start < next) {
                 follower.messages(stream, start, batch.from((int) (start - first)));
             }
         }
@@ -328,13 +338,6 @@ final class LocalTopic {
     /** The stream may have had further messages. */
     void onBrokenOff(StreamId stream, long next) {
         followers.forEach(follower -> follower.inbox.gap(stream, next, next - 1));
-    }
-
-    /** These messages came after a later session's. History is a gap only to a listener that has begun the stream. */
-    void onOvertaken(StreamId stream, long first, long last, long liveFrom) {
-        for (Follower follower : followers) {
-            follower.gap(stream, follower.begun.contains(stream) ? first : Math.max(first, liveFrom), last);
-        }
     }
 
     /** Reads the status and subscription of these members again. */
@@ -417,7 +420,7 @@ final class LocalTopic {
      */
     void sweep(Set<String> reminded) {
         for (BroadcastTree tree : trees()) {
-            if (isRetired(tree)) {
+            if (tree.session.isRetired()) {
                 tree.retire();
             } else {
                 tree.log().expire(context.now() - REPAIR_NANOS);
@@ -431,29 +434,19 @@ final class LocalTopic {
         }
     }
 
-    boolean isRetired(BroadcastTree tree) {
-        return tree.quietNanos() >= ENDED_HISTORY_NANOS && isDormant(tree);
-    }
-
-    /** Returns whether no message is expected, so that history may go. A silent publisher's stream can still resume. */
-    private boolean isDormant(BroadcastTree tree) {
-        String publisher = tree.id().publisher();
-        return tree != own
-                && (!context.directory().live(publisher)
-                        || sessionsAfter(tree.id()).stream().anyMatch(later -> later.follows(tree))
-                        || lastDelivered.getOrDefault(publisher, tree).follows(tree));
-    }
-
     private boolean makeRoom() {
         if (trees.size() >= MAX_STREAMS) {
-            longEnded().max(Comparator.comparingLong(BroadcastTree::quietNanos)).ifPresent(this::forget);
+            longEnded()
+                    .max(Comparator.comparingLong(tree -> tree.session.quietNanos()))
+                    .ifPresent(this::forget);
         }
         return trees.size() < MAX_STREAMS;
     }
 
     /** Returns the streams that may be forgotten. A recent stream is still announced, and would be delivered again. */
     Stream<BroadcastTree> longEnded() {
-        return trees().stream().filter(tree -> tree.quietNanos() > 2 * ENDED_HISTORY_NANOS && isDormant(tree));
+        return trees().stream()
+                .filter(tree -> tree.session.quietNanos() > 2 * Session.HISTORY_NANOS && tree.session.isDormant());
     }
 
     /** The topic is forgotten. */
@@ -467,7 +460,7 @@ final class LocalTopic {
     void forget(BroadcastTree tree) {
         tree.close();
         trees.remove(tree.id());
-        lastDelivered.remove(tree.id().publisher(), tree);
+        lastDelivered.remove(tree.id().publisher(), tree.session);
         followers.forEach(follower -> follower.forget(tree.id()));
     }
 }

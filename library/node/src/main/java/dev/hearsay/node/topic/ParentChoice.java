@@ -161,7 +161,7 @@ final class ParentChoice {
         }
         // Otherwise the timer leaves time for a better offer, or for news of the earlier session.
         Edge first = state == State.NONE ? bestOther(false) : null;
-        if (first != null && first.shortfall() == 0 && !tree.followsEarlierSession()) {
+        if (first != null && first.shortfall() == 0 && !tree.mayAwaitEarlierSession()) {
             graft(first);
         }
         if (!timerSet) {
@@ -201,7 +201,7 @@ final class ParentChoice {
         Edge candidate = other == null && state == State.GRAFTED ? parent : other;
         boolean sending = parent != null && (parent.ahead() || state == State.GRAFTED) && parent.theirNext() > 0;
         boolean overdue = behind() && context.now() - behindSince >= (sending ? transferNanos : silenceNanos);
-        if (candidate != null && overdue && !tree.awaitsEarlierSession() && !awaitsPublisher()) {
+        if (candidate != null && overdue && !tree.session.awaitsEarlier() && !awaitsPublisher()) {
             if (sending) {
                 // This node's own link may be the slow one.
                 allowTransfer(2 * transferNanos);

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 final class Publishers {
     private static final class Watched {
         final Member process;
-        final Set<BroadcastTree> sessions = new LinkedHashSet<>();
+        final Set<Session> sessions = new LinkedHashSet<>();
         boolean silent;
 
         Watched(Member process) {
@@ -42,8 +42,8 @@ final class Publishers {
     }
 
     /** Watches the listed process with the name of the session's publisher. */
-    void watch(BroadcastTree session) {
-        String name = session.id().publisher();
+    void watch(Session session) {
+        String name = session.id.publisher();
         review(name);
         Member process = loop.member(name);
         Presence state = presence.of(name);
@@ -53,8 +53,8 @@ final class Publishers {
     }
 
     /** The session is forgotten. */
-    void forget(BroadcastTree session) {
-        Watched publisher = watched.get(session.id().publisher());
+    void forget(Session session) {
+        Watched publisher = watched.get(session.id.publisher());
         if (publisher != null) {
             publisher.sessions.remove(session);
         }
@@ -98,6 +98,6 @@ final class Publishers {
 
     private void breakOff(String name, Watched publisher) {
         watched.remove(name);
-        SessionEnds.afterOffers(loop, new ArrayList<>(publisher.sessions), BroadcastTree::breakOff);
+        SessionEnds.afterOffers(loop, new ArrayList<>(publisher.sessions), Session::breakOff);
     }
 }

@@ -95,7 +95,7 @@ final class TopicTable {
         }
         record Ended(LocalTopic topic, BroadcastTree tree, long quietNanos) {}
         all().stream()
-                .flatMap(topic -> topic.longEnded().map(tree -> new Ended(topic, tree, tree.quietNanos())))
+                .flatMap(topic -> topic.longEnded().map(tree -> new Ended(topic, tree, tree.session.quietNanos())))
                 .sorted(Comparator.comparingLong(Ended::quietNanos))
                 .skip(Math.max(LocalTopic.MAX_STREAMS, maxTopics / 2))
                 .toList()
