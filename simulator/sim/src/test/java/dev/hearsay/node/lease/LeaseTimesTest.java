@@ -107,6 +107,17 @@ class LeaseTimesTest {
         assertRecovers();
     }
 
+    /** The moved voter abstains until the other one has declared its former process failed, which might still vote. */
+    @Seeded(4)
+    void voterThatMovesWhileAnotherIsCutOffDelaysTheLease(long seed) {
+        pool = SimulatedClusters.of(5).seed(seed).voters(0, 1, 2).seeds(3, 4).start();
+        pool.run(ofSeconds(30)).powerOff(0).run(ofSeconds(30));
+        pool.powerOff(1).run(ofSeconds(1)).isolate(2).restartElsewhere(1);
+        pool.run(ofMillis(new SplittableRandom(seed).nextInt(1000, 9000))).heal();
+        var lease = pool.cluster(4).leases().hold("job");
+        pool.await(lease, ofSeconds(16));
+    }
+
     /** One voter stays off, and others restart. With the last two seeds, the candidate lists those as suspect. */
     @ParameterizedTest
     @ValueSource(longs = {861, 3376, 4657})

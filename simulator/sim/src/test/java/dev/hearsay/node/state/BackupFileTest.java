@@ -19,6 +19,7 @@ import dev.hearsay.node.state.backup.BackupNotNow;
 import dev.hearsay.node.state.backup.BackupReader;
 import dev.hearsay.node.state.backup.BackupWriter;
 import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
@@ -33,9 +34,12 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +47,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which exports replace an earlier backup. A backup of "0.9.0" is one without a history, from a cluster that has none. */
+@Tag("slow")
 class BackupFileTest implements OneSeed {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -194,6 +199,36 @@ class BackupFileTest implements OneSeed {
         clusters.heal().run(MINUTE.multipliedBy(3));
         remove("b");
         assertEquals(written.equals("a") ? 1 : 2, backup().exportTo(file()));
+    }
+
+    /** Any member exports to one file, between splits and heals. No key is deleted, so no backup may lack one of the last. */
+    @Seeded(5)
+    void noExportLosesAKeyOfTheLastBackup(long seed) throws IOException {
+        clusters = SimulatedClusters.of(4).seed(seed).seeds(0, 1, 2, 3).start().run(MINUTE);
+        SplittableRandom random = new SplittableRandom(seed);
+        Path file = Files.createTempFile("hearsay-", ".backup");
+        Set<String> saved = Set.of();
+        try {
+            for (int step = 0; step < 12; step++) {
+                if (step % 4 == 1) {
+                    clusters.isolate(0, random.nextInt(1, 4));
+                } else if (step % 4 == 0) {
+                    clusters.heal();
+                }
+                State state = clusters.run(MINUTE).cluster(random.nextInt(4)).state();
+                settle(state.map("m", Codec.TEXT).put("key" + step, ""));
+                try {
+                    state.backup().exportTo(file);
+                    Set<String> keys = state.map("m", Codec.TEXT).all().keySet();
+                    assertTrue(keys.containsAll(saved), "an export of " + keys + " has replaced one of " + saved);
+                    saved = Set.copyOf(keys);
+                } catch (IOException refused) {
+                    assertTrue(step % 4 != 0, "an export is refused although the split has healed");
+                }
+            }
+        } finally {
+            Files.delete(file);
+        }
     }
 
     /** The record of the export can arrive before the writes, which take many messages. */
