@@ -148,16 +148,19 @@ class CounterRestartsTest implements OneSeed {
         byte[] after = export(2);
         restore(0, after);
         assertCount(concurrent + 1);
-        for (byte[] backup : List.of(before, before, after)) {
-            // A share that has more than the backup does not show whether the clear came before the export.
-            boolean exact = concurrent < 100;
-            if (exact || backup == after) {
-                restore(0, backup);
+        // A share that has more than the backup does not show whether the clear came before the export.
+        boolean exact = concurrent < 100;
+        int count = concurrent + (exact ? 121 : 21);
+        for (int time = 0; time < 2; time++) {
+            if (exact) {
+                restore(0, before);
             } else {
-                restoreInexactly(0, backup);
+                restoreInexactly(0, before);
             }
-            assertCount(concurrent + (exact ? 121 : 21));
+            assertCount(count);
         }
+        restore(0, after);
+        assertCount(count);
         await(counter(2).clear());
         assertCount(0);
     }

@@ -235,7 +235,8 @@ public final class StateImport {
                     "maxEntries (state_max_entries)");
         }
         if (bytes > config.maxBytes()) {
-            throw noRoom("the state would take more than " + config.maxBytes() + " bytes", "maxBytes (state_max_bytes)");
+            throw noRoom(
+                    "the state would take more than " + config.maxBytes() + " bytes", "maxBytes (state_max_bytes)");
         }
     }
 
