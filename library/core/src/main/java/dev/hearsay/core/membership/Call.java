@@ -7,10 +7,5 @@ public enum Call {
     /** The address is a seed's. */
     SEED,
     /** An operator or the application has called {@code join}. */
-    OPERATOR,
-    /**
-     * The address is one of several seeds, and one of them may have been reused. So a new member first looks for a
-     * cluster that knows its seeds. A {@link #SEED} call follows a refusal.
-     */
-    CHOICE
+    OPERATOR
 }

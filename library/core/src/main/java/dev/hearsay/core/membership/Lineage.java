@@ -3,6 +3,7 @@ package dev.hearsay.core.membership;
 import dev.hearsay.core.Bytes;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,18 +13,14 @@ import org.jspecify.annotations.Nullable;
  * @param horizon the stamp up to which it has dropped tombstones
  * @param ids of the clusters that have merged into its own
  * @param seeds its own
- * @param clusterSeeds those that its cluster has bootstrapped from, or that two of its members share
- * @param knownSeeds those of any member. One member's seeds may lead to two clusters, so they only identify a new process
+ * @param home those of them that are known to lead to its cluster: all, unless it has moved and not bootstrapped as one
  */
-record Lineage(
-        Stage stage,
-        long horizon,
-        Marks ids,
-        Call call,
-        Marks seeds,
-        Marks clusterSeeds,
-        Marks knownSeeds,
-        Downtime downtime) {
+record Lineage(Stage stage, long horizon, Marks ids, Call call, Marks seeds, Marks home, Downtime downtime) {
+    /** By their numbers on the wire. Only release 0.10.0 sends the last of each. */
+    private static final List<Stage> STAGES = List.of(Stage.NEW, Stage.SETTLED, Stage.MOVED, Stage.STARTING, Stage.NEW);
+
+    private static final List<Call> CALLS = List.of(Call.ROUTINE, Call.SEED, Call.OPERATOR, Call.SEED);
+
     /** The order is part of the wire format. */
     enum Stage {
         /** Neither the process nor its state file has met another member. */
@@ -32,62 +29,47 @@ record Lineage(
         /** It has a cluster's state file, but none of the seeds that the file knows, and has met nobody yet. */
         MOVED,
         /** It is new, still looks for its cluster, and has met at most members that do the same. */
-        STARTING,
-        /** It is new, but has bootstrapped as one of its own seeds. The others would know that seed. */
-        FOUNDER;
+        STARTING;
 
         boolean isNew() {
             return this != SETTLED && this != MOVED;
         }
-
-        /** Returns whether a seed may yet lead it to a cluster. Others can call it before its search has begun. */
-        boolean seeks() {
-            return this == NEW || this == MOVED || this == STARTING;
-        }
     }
 
-    /** Returns whether two members that do not know each other may merge. Both come to the same answer. */
+    /**
+     * Returns whether two members that do not know each other may merge. Both come to the same answer. A seed says where
+     * the cluster is, so only a state file that has moved overrules a call to one.
+     */
     static boolean mayMerge(Lineage caller, Lineage callee) {
-        if (caller.call == Call.OPERATOR || caller.clusterSeeds.overlaps(callee.clusterSeeds)) {
+        if (caller.call == Call.OPERATOR || caller.home.overlaps(callee.home)) {
             return true;
         }
-        boolean viaSeed = caller.call != Call.ROUTINE;
+        boolean viaSeed = caller.call == Call.SEED;
+        boolean related = caller.ids.overlaps(callee.ids);
         if (caller.stage == Stage.MOVED || callee.stage == Stage.MOVED) {
             // Only the new seeds can show that the file is still in its cluster.
-            return viaSeed
-                    && caller.ids.overlaps(callee.ids)
-                    && (callee.stage != Stage.MOVED || caller.seeds.overlaps(callee.seeds));
+            return viaSeed && related && (callee.stage != Stage.MOVED || caller.seeds.overlaps(callee.seeds));
         }
-        // Without seeds, there is nothing to compare.
-        return caller.ids.overlaps(callee.ids)
-                || caller.mayJoin(callee)
-                || callee.mayJoin(caller)
-                || (callee.seeds.isEmpty() && (caller.seeds.isEmpty() || (viaSeed && callee.clusterSeeds.isEmpty())));
+        return viaSeed || related || caller.takesAny(callee) || callee.takesAny(caller);
     }
 
-    private boolean mayJoin(Lineage other) {
-        boolean takesAny = seeds.isEmpty() || (call == Call.SEED && stage != Stage.FOUNDER);
-        return stage.isNew() && (takesAny || seeds.overlaps(other.knownSeeds));
+    /** Without seeds, there is nothing to compare. */
+    private boolean takesAny(Lineage other) {
+        return seeds.isEmpty() && (stage.isNew() || other.seeds.isEmpty());
     }
 
     /** Returns whether a refusal stands. Otherwise a call to a seed follows, which may well lead to the same cluster. */
     static boolean isFinal(Lineage caller, Lineage callee) {
-        return caller.call == Call.SEED
-                || (caller.call == Call.ROUTINE && !caller.stage.seeks() && !callee.stage.seeks());
+        return caller.call == Call.SEED || (caller.stage == Stage.SETTLED && callee.stage == Stage.SETTLED);
     }
 
+    /** Repeats the seeds where release 0.10.0 expects those of all members. */
     Bytes encode() {
-        ByteBuffer out = ByteBuffer.allocate(2
-                + Long.BYTES
-                + ids.bytes()
-                + seeds.bytes()
-                + clusterSeeds.bytes()
-                + knownSeeds.bytes()
-                + 2 * Long.BYTES);
+        ByteBuffer out = ByteBuffer.allocate(2 + 3 * Long.BYTES + ids.bytes() + 2 * seeds.bytes() + home.bytes());
         ids.write(out.put((byte) stage.ordinal()).putLong(horizon));
         seeds.write(out.put((byte) call.ordinal()));
-        clusterSeeds.write(out);
-        knownSeeds.write(out);
+        home.write(out);
+        seeds.write(out);
         return Bytes.adopt(
                 out.putLong(downtime.from()).putLong(downtime.until()).array());
     }
@@ -103,16 +85,12 @@ record Lineage(
             long horizon = in.getLong();
             Marks ids = Marks.read(in);
             int call = in.get() & 0xFF;
-            return stage < Stage.values().length && call < Call.values().length
-                    ? new Lineage(
-                            Stage.values()[stage],
-                            horizon,
-                            ids,
-                            Call.values()[call],
-                            Marks.read(in),
-                            Marks.read(in),
-                            Marks.read(in),
-                            new Downtime(in.getLong(), in.getLong()))
+            Marks seeds = Marks.read(in);
+            Marks home = Marks.read(in);
+            var _ = Marks.read(in);
+            Downtime downtime = new Downtime(in.getLong(), in.getLong());
+            return stage < STAGES.size() && call < CALLS.size()
+                    ? new Lineage(STAGES.get(stage), horizon, ids, CALLS.get(call), seeds, home, downtime)
                     : null;
         } catch (BufferUnderflowException e) {
             return null;

@@ -29,12 +29,8 @@ record Marks(List<Long> values) {
         return of(all);
     }
 
-    Marks intersection(Marks other) {
-        return new Marks(values.stream().filter(other.values::contains).toList());
-    }
-
     boolean overlaps(Marks other) {
-        return !intersection(other).isEmpty();
+        return values.stream().anyMatch(other.values::contains);
     }
 
     int bytes() {

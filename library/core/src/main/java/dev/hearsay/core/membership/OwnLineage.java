@@ -4,7 +4,6 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Fnv;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Lineage.Stage;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +39,8 @@ public final class OwnLineage implements MergeRule {
 
     private final NodeContext node;
     private @Nullable State state;
-    private Stored stored = new Stored(List.of(), List.of());
+    private Stored opened = new Stored(List.of(), List.of());
+    private Stored stored = opened;
     private boolean searching;
     private boolean founded;
     private boolean hasMetStarters;
@@ -48,8 +48,6 @@ public final class OwnLineage implements MergeRule {
     private boolean hasRefusedOwnCluster;
     private Marks ids = Marks.NONE;
     private Marks seeds = Marks.NONE;
-    private Marks clusterSeeds = Marks.NONE;
-    private Marks knownSeeds = Marks.NONE;
     private int newsRounds;
 
     public OwnLineage(NodeContext node) {
@@ -59,17 +57,14 @@ public final class OwnLineage implements MergeRule {
     /** Begins with the lineage of the state file, or else with that random id. */
     public void begin(State shared, Stored file, long random) {
         state = shared;
+        opened = file;
         stored = file;
         ids = Marks.of(file.ids().isEmpty() ? List.of(random & ~7L) : file.ids());
-        clusterSeeds = Marks.of(file.seeds());
-        knownSeeds = clusterSeeds;
     }
 
-    /** Takes that id, as if the node had joined a cluster that has it and the same seeds. */
+    /** Takes that id, as if the node had joined a cluster that has it. */
     public void assume(long id) {
         ids = Marks.of(List.of(id & ~7L));
-        clusterSeeds = clusterSeeds.union(seeds);
-        knownSeeds = knownSeeds.union(seeds);
         settle();
     }
 
@@ -114,10 +109,19 @@ public final class OwnLineage implements MergeRule {
         if (stored.ids().isEmpty() && stored.seeds().isEmpty()) {
             return searching ? Stage.STARTING : Stage.NEW;
         }
-        if (!hasMet && !seeds.isEmpty() && seeds.values().stream().noneMatch(stored.seeds()::contains)) {
+        if (!hasMet && hasOtherSeedsThan(stored)) {
             return Stage.MOVED;
         }
-        return stored.ids().isEmpty() ? Stage.FOUNDER : Stage.SETTLED;
+        return stored.ids().isEmpty() ? Stage.NEW : Stage.SETTLED;
+    }
+
+    private boolean hasOtherSeedsThan(Stored file) {
+        return !seeds.isEmpty() && seeds.values().stream().noneMatch(file.seeds()::contains);
+    }
+
+    /** Returns whether the node has started with its cluster's state file: one that has met a member, and has not moved. */
+    public boolean hasClusterFile() {
+        return !opened.ids().isEmpty() && !hasOtherSeedsThan(opened);
     }
 
     @Override
@@ -133,12 +137,7 @@ public final class OwnLineage implements MergeRule {
                 ids,
                 call,
                 seeds,
-                switch (stage) {
-                    case NEW, STARTING, FOUNDER -> clusterSeeds.union(seeds);
-                    case SETTLED -> clusterSeeds;
-                    case MOVED -> founded ? seeds : Marks.NONE;
-                },
-                knownSeeds.union(seeds),
+                stage == Stage.MOVED && !founded ? Marks.NONE : seeds,
                 state == null ? Downtime.NONE : state.downtime());
     }
 
@@ -190,11 +189,11 @@ public final class OwnLineage implements MergeRule {
         if (stage() == Stage.MOVED || theirs.stage() == Stage.MOVED) {
             return (stage() == Stage.MOVED ? "this" : "that")
                     + " member's seeds have changed, and have not led to the cluster that its state file is from."
-                    + " Correct its seeds, keeping one of the old ones until all members have the new ones,"
-                    + " or remove its state file. To take the file's data along, use 'hearsay join'";
+                    + " To take the file's data along, use 'hearsay join'. Otherwise correct its seeds, keeping one of"
+                    + " the old ones until all members have the new ones, or start it with a new state file";
         }
-        return "the members are from different clusters, and do not have the same seeds. A host may have moved, or a"
-                + " seed's address may be reused. Correct the seeds. To merge the clusters, use 'hearsay join'";
+        return "the members are from different clusters, and no seed leads from one to the other. A host may have"
+                + " moved, or its address may be reused. To merge the clusters, use 'hearsay join'";
     }
 
     /**
@@ -228,7 +227,6 @@ public final class OwnLineage implements MergeRule {
         Lineage own = own(Call.ROUTINE);
         Lineage theirs = Lineage.decode(encoded);
         if (theirs == null) {
-            clusterSeeds = own.stage() == Stage.SETTLED ? clusterSeeds : clusterSeeds.union(seeds);
             // That member passes nothing on, so others that have joined through it have ids of their own.
             newsRounds = NEWS_ROUNDS;
         } else {
@@ -252,11 +250,7 @@ public final class OwnLineage implements MergeRule {
         Lineage first = joins ? theirs : own;
         Lineage second = admits ? own : theirs;
         ids = first.ids().union(second.ids());
-        clusterSeeds = first.clusterSeeds().union(second.clusterSeeds()).union(seeds.intersection(theirs.seeds()));
-        knownSeeds = first.knownSeeds().union(second.knownSeeds()).union(seeds).union(theirs.seeds());
-        if (!ids.equals(first.ids())
-                || !clusterSeeds.equals(first.clusterSeeds())
-                || !knownSeeds.equals(first.knownSeeds())) {
+        if (!ids.equals(first.ids())) {
             newsRounds = NEWS_ROUNDS;
         }
     }
@@ -270,8 +264,6 @@ public final class OwnLineage implements MergeRule {
 
     private void settle() {
         hasMet = true;
-        List<Long> all = new ArrayList<>(clusterSeeds.values());
-        all.addAll(seeds.values());
-        stored = new Stored(ids.values(), all);
+        stored = new Stored(ids.values(), seeds.values());
     }
 }

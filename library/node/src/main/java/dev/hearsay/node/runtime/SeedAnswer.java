@@ -14,20 +14,24 @@ public enum SeedAnswer {
     STALLED("a seed accepts connections but does not answer", "resume or stop that process, or remove the seed"),
     /** DNS has timed out or reported an error. "No such name" is an answer, and makes a seed absent. */
     LOOKUP_FAILED("the DNS look-up of a seed fails", "repair DNS, or remove the seed"),
+    /** The {@code ready=} name lists the address, and this member has met no member there. */
+    READY_UNMET(
+            "DNS lists a ready pod that this member has not met",
+            "open the gossip port between the pods. If that pod runs no member, let the Services select only members"),
     NAME_TAKEN("this member's name is taken", "give each member its own name"),
     REFUSED_KEY(
             "the cluster refuses this member's key",
-            "give it the cluster's key and label: a wrong label looks like a wrong key"),
+            "compare keys and labels with that seed, and correct the side that differs from most members"),
     REFUSED_CERTIFICATE("the cluster refuses this member's certificate", "check its certificate and both sides' CAs"),
     REFUSED_TRANSPORT(
-            "the cluster refuses this member's transport", "give it the cluster's transport and TLS settings"),
+            "the cluster refuses this member's transport", "give both sides the same transport and TLS settings"),
     /** It has sent a refusal, such as for another datacenter. */
-    REFUSED_POLICY("the cluster refuses this member's settings", "give it the cluster's settings"),
+    REFUSED_POLICY("the cluster refuses this member's settings", "correct the side whose settings are wrong"),
     /** A member of the state file's cluster has answered, but not as one of the changed seeds. */
     REFUSED_MOVE(
             "this member's seeds have changed, and do not lead to the running cluster that its state file is from",
-            "keep one of the old seeds until all members have the new ones, or use 'hearsay join'."
-                    + " If the host has left that cluster, remove the state file"),
+            "use 'hearsay join', or keep one of the old seeds until all members have the new ones."
+                    + " If the host has left that cluster, start it with a new state file"),
     /** This member has refused a call. Either side may be the misconfigured one. */
     REFUSED_CALLER(
             "this member and a caller differ in key or settings",
@@ -57,7 +61,7 @@ public enum SeedAnswer {
 
     /** Returns whether no member has answered there. */
     public boolean unanswered() {
-        return this == ABSENT || this == PORT_CLOSED || this == STALLED || this == LOOKUP_FAILED;
+        return this == ABSENT || this == PORT_CLOSED || this == STALLED || this == LOOKUP_FAILED || this == READY_UNMET;
     }
 
     public String problem() {

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class ClusterMergesTest implements OneSeed {
     private static final String ALL = "n0 n1 n2 n3: a b";
+    private static final String WITH_N5 = "n0 n1 n2 n3 n5: a b";
     private static final String PRODUCTION = "n0 n1: a";
     private static final String STAGING = "n2 n3: b";
 
@@ -105,16 +106,18 @@ class ClusterMergesTest implements OneSeed {
                                 .wipe(3)
                                 .start("all", 0, 1, 2, 3)),
                 merges(
-                        "a wiped member whose seed is gone",
-                        hosts -> hosts.start("", 0)
-                                .start("n0", 1, 2, 4)
-                                .start("n4", 3)
+                        "from two spellings of one list",
+                        hosts -> hosts.apart("n0 n2", "n0 n2", "all", "all")),
+                new Row("clusters, if a seed of one is a member of the other", WITH_N5, WITH_N5, Hosts::reuseSeed),
+                new Row(
+                        "a seed that has always been alone, and the cluster of its other seed",
+                        "n0 n2 n3 n4: a b",
+                        "n0 n2 n3 n4: a b",
+                        hosts -> hosts.bootstrap("n0 n4", 0)
                                 .put(0, "a")
-                                .put(0, "b")
-                                .run(ofMinutes(1))
-                                .stop(4, 3)
-                                .wipe(3)
-                                .start("n4", 3)),
+                                .start("n2", 2, 3)
+                                .put(2, "b")
+                                .start("n2", 4)),
                 merges("a wiped founder that a newcomer finds first", hosts -> {
                     hosts.start("", 0)
                             .start("n0", 2, 3)
@@ -187,17 +190,10 @@ class ClusterMergesTest implements OneSeed {
     private static Stream<Row> mustNotMerge() {
         String joined = "n2 n3 n4: b";
         return Stream.of(
-                new Row(
-                        "a reused seed address, and a rollout without files",
-                        PRODUCTION,
-                        "n2 n3 n5: b",
-                        hosts -> hosts.reuseSeed()
-                                .stop(1)
-                                .wipe(1)
-                                .start("n4 n0", 1)
-                                .stop(0)
-                                .wipe(0)
-                                .start("n4 n1", 0)),
+                new Row("a reused address of a member that is no seed", PRODUCTION, "n2 n3 n5: b", hosts -> {
+                    hosts.two("n0", "n2").leaveProduction().wipe(4).run(ofSeconds(30));
+                    hosts.pool.restartAs(4, 5).seeds(Seeds.of("n2"));
+                }),
                 new Row(
                         "a moved host",
                         PRODUCTION,
@@ -224,9 +220,11 @@ class ClusterMergesTest implements OneSeed {
                         "a moved host that is a seed of both",
                         PRODUCTION,
                         STAGING,
-                        hosts -> hosts.two("n0 host", "n2 guest")
-                                .start("n0 host", 4)
+                        hosts -> hosts.start("n0 host", 0, 1, 4)
+                                .put(0, "a")
                                 .stop(4)
+                                .start("n2 guest", 2, 3)
+                                .put(2, "b")
                                 .start("n2 guest", 4)),
                 new Row(
                         "a wiped host, at once",
@@ -256,38 +254,6 @@ class ClusterMergesTest implements OneSeed {
                     hosts.two("n0", "n2").leaveProduction().wipe(4).pool.partition(List.of(4), List.of(2, 3));
                     hosts.start("n2", 4).run(ofMinutes(1)).pool.heal();
                 }),
-                new Row("a reused seed address", PRODUCTION, "n2 n3 n5: b", hosts -> hosts.reuseSeed()),
-                new Row(
-                        "a reused seed address, and a restart",
-                        PRODUCTION,
-                        "n2 n3 n5: b",
-                        hosts -> hosts.reuseSeed().stop(1).start("n4 n0", 1)),
-                new Row("a reused seed address at a member without seeds", PRODUCTION, "n2 n3 n5: b", hosts -> {
-                    hosts.two("n0 n4", "n2").start("n0 n4", 4).stop(4).wipe(4).run(ofSeconds(30));
-                    hosts.pool
-                            .partition(List.of(4), List.of(0, 1))
-                            .restartAs(4, 5)
-                            .seeds(Seeds.of());
-                    hosts.join(4, "n2");
-                    hosts.run(ofSeconds(20)).pool.heal();
-                }),
-                new Row(
-                        "a reused seed address of a seed that has always been alone",
-                        "n0: a",
-                        joined,
-                        hosts -> hosts.bootstrap("n0 n4", 0)
-                                .put(0, "a")
-                                .start("n2", 2, 3)
-                                .put(2, "b")
-                                .start("n2", 4)),
-                new Row("the same after a restart", "n0: a", joined, hosts -> {
-                    hosts.bootstrap("n0 n4", 0).put(0, "a").stop(0).pool.isolate(0);
-                    hosts.start("n2", 2, 3, 4)
-                            .put(2, "b")
-                            .bootstrap("n0 n4", 0)
-                            .pool
-                            .heal();
-                }),
                 new Row("a moved host that was its cluster's only member", "n0: a", STAGING, hosts -> {
                     hosts.bootstrap("n0", 0).put(0, "a").stop(0).pool.isolate(0);
                     hosts.start("n2", 2, 3).put(2, "b").bootstrap("n2", 0).pool.heal();
@@ -297,7 +263,8 @@ class ClusterMergesTest implements OneSeed {
                     hosts.bootstrap("n2", 4).pool.heal();
                 }),
                 new Row("one that bootstraps as a seed takes its file along", PRODUCTION, "n2 n3 n4: a b", hosts -> {
-                    hosts.two("n0", "n2 n4").leaveProduction().pool.isolate(4);
+                    hosts.start("n0", 0, 1).put(0, "a").leaveProduction();
+                    hosts.start("n2 n4", 2, 3).put(2, "b").pool.isolate(4);
                     hosts.bootstrap("n2 n4", 4).pool.heal();
                 }),
                 new Row("a wiped host that production gossips to", PRODUCTION, joined, hosts -> {
@@ -382,7 +349,7 @@ class ClusterMergesTest implements OneSeed {
 
             String reason = pool.cluster(4).lifecycle().reason();
             assertTrue(reason.contains("this member's seeds have changed"), reason);
-            assertTrue(reason.contains("remove its state file"), reason);
+            assertTrue(reason.contains("use 'hearsay join'"), reason);
         }
     }
 
@@ -410,12 +377,12 @@ class ClusterMergesTest implements OneSeed {
         }
     }
 
-    /** Production's seed n4 has gone to staging, which runs or has just stopped. Then production returns from a power cut. */
+    /** Production's seed n4 has gone to staging with its file, and runs or has just stopped. Then production returns from a power cut. */
     @ParameterizedTest
     @CsvSource({"n0 n1 n4, 2, true", "n0 n1 n4, 2, false", "n0 n4, 1, true"})
     void seedOfAnotherClusterCountsAsAbsent(String seeds, int returning, boolean keepsRunning) {
         try (SimulatedClusters pool = pool(seed())) {
-            Hosts hosts = new Hosts(pool).two(seeds, "n2").stop(0, 1);
+            Hosts hosts = new Hosts(pool).two(seeds, "n2").start(seeds, 4).stop(0, 1, 4);
             hosts.start("n2", 4).start(seeds, IntStream.range(0, returning).toArray());
             if (!keepsRunning) {
                 hosts.stop(4).run(ofSeconds(10));
@@ -429,14 +396,15 @@ class ClusterMergesTest implements OneSeed {
     @Test
     void seedOfAnotherClusterDoesNotCompleteAMajority() {
         try (SimulatedClusters pool = pool(seed())) {
-            Hosts hosts = new Hosts(pool).two("n0 n1 n4", "n2").stop(0, 1).start("n2", 4);
+            Hosts hosts = new Hosts(pool).two("n0 n1 n4", "n2").start("n0 n1 n4", 4);
+            hosts.stop(0, 1, 4).start("n2", 4);
             Cluster first = pool.restart(0);
             BootstrapWaits.DEFAULT.applyTo(first);
             first.seeds(Seeds.of("n0", "n1", "n4"));
             hosts.run(ofMinutes(5));
 
             String reason = first.lifecycle().reason();
-            assertTrue(reason.contains("1 of 3 have") && reason.contains("different clusters"), reason);
+            assertTrue(reason.contains("1 of 3 have") && reason.contains("seeds have changed"), reason);
         }
     }
 
