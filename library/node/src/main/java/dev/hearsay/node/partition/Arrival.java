@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Arrival {
     /** What a node may acquire. */
     enum Stage {
-        /** Nothing, because the application is not ready. */
+        /** Nothing, because the application is not ready, or another member has this name and so owns the same partitions. */
         HELD,
         /** Only partitions whose holder it has found. */
         JOINING,
@@ -62,8 +62,13 @@ final class Arrival {
                 arrived = true;
                 onChange.run();
             });
+            host.context().lifecycle().when(() -> arrived || host.context().isNameTaken(), () -> {
+                if (!arrived) {
+                    host.context().loop().command(onChange);
+                }
+            });
         }
-        return arrived ? Stage.ARRIVED : Stage.JOINING;
+        return arrived ? Stage.ARRIVED : host.context().isNameTaken() ? Stage.HELD : Stage.JOINING;
     }
 
     /** One ready member ends the search, but a seed that has yet to answer may know further holders. */

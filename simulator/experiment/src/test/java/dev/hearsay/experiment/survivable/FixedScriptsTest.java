@@ -78,4 +78,91 @@ class FixedScriptsTest {
 
         assertEquals(Optional.empty(), result.violation(), result::history);
     }
+
+    /** The balancer leads n2 to n3 before n3 has its seeds, so the two have a lineage of their own when they reach n0. */
+    @Test
+    void newcomersThatHaveMetEachOtherStillJoinTheirSeed() {
+        SurvivableRun.Result result = SurvivableRun.run(new Script(
+                -8841549335058667220L,
+                Seeding.DNS_NAME,
+                EnumSet.of(
+                        Trait.TOPIC,
+                        Trait.CACHE,
+                        Trait.WATCHER,
+                        Trait.CLOSES_PARTITIONS_FIRST,
+                        Trait.OWN_SHUTDOWN_SEQUENCE,
+                        Trait.JOINS_LATE),
+                0,
+                1,
+                2,
+                Pace.INSTANT,
+                List.of(
+                        new Step(288, Action.START, List.of(0, 1)),
+                        new Step(916, Action.START, List.of(2, 3)),
+                        new Step(11_009, Action.STOP, List.of(0, 1))),
+                new Fault(Fault.Kind.LOAD_BALANCER, 0, -1, 1, -1, 90_000),
+                new Setup(false, 0, 0, 10_000, false),
+                Mishaps.NONE,
+                List.of()));
+
+        assertEquals(Optional.empty(), result.violation(), result::history);
+    }
+
+    @Test
+    void newcomersThatNeverBootstrapDoNotRefuseTheirSeedEither() {
+        SurvivableRun.Result result = SurvivableRun.run(new Script(
+                4884887592529591367L,
+                Seeding.DNS_NAME,
+                EnumSet.of(
+                        Trait.WATCHER,
+                        Trait.CONFIRMS_WRITES,
+                        Trait.NEVER_BOOTSTRAPS_AGAIN,
+                        Trait.JOBS_ONLY_CLOSE,
+                        Trait.JOINS_LATE),
+                0,
+                1,
+                7,
+                Pace.INSTANT,
+                List.of(
+                        new Step(7308, Action.START, List.of(0, 1, 2)),
+                        new Step(75, Action.START, List.of(3, 4, 5)),
+                        new Step(2311, Action.STOP, List.of(2, 1, 0))),
+                new Fault(Fault.Kind.LOAD_BALANCER, 2, -1, 1, -1, 90_000),
+                Setup.PLAIN,
+                Mishaps.NONE,
+                List.of()));
+
+        assertEquals(Optional.empty(), result.violation(), result::history);
+    }
+
+    /** n5 has the name of n3, and so owns the partition that the other newcomers' arrival moves to n3. */
+    @Test
+    void memberWhoseNameIsTakenAcquiresNoPartition() {
+        SurvivableRun.Result result = SurvivableRun.run(new Script(
+                3176288771696372447L,
+                Seeding.DNS_NAME,
+                EnumSet.of(
+                        Trait.REQUESTS,
+                        Trait.TOPIC,
+                        Trait.WATCHER,
+                        Trait.CLOSES_PARTITIONS_FIRST,
+                        Trait.CONFIRMS_WRITES,
+                        Trait.LOSES_DISKS,
+                        Trait.HANDS_NOTHING_OVER,
+                        Trait.ENTITIES),
+                8,
+                64,
+                2000,
+                new Pace(14, 4, 2, 1, 240),
+                List.of(
+                        new Step(6329, Action.START, List.of(0, 1, 2, 3, 4)),
+                        new Step(253, Action.START, List.of(5, 6, 7, 8, 9)),
+                        new Step(8380, Action.STOP, List.of(1, 0, 2, 3, 4))),
+                new Fault(Fault.Kind.DUPLICATE_NAME, 3, -1, 1, -1, 90_000),
+                new Setup(true, 1, 0, 0, true),
+                new Mishaps(10, Mishaps.Outage.NONE, 0, 0, 0),
+                List.of()));
+
+        assertEquals(Optional.empty(), result.violation(), result::history);
+    }
 }
