@@ -83,6 +83,11 @@ final class Briefings {
         return isChosenFor(other, FANOUT);
     }
 
+    /** Returns whether so few members are live that each is chosen for all others. */
+    boolean looksAfterAll() {
+        return context.loop().snapshot().live() <= FANOUT;
+    }
+
     private boolean isChosenFor(Member other, int among) {
         int live = context.loop().snapshot().live();
         long pair = ((long) context.name().hashCode() << Integer.SIZE)

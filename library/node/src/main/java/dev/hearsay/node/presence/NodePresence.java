@@ -230,6 +230,8 @@ public final class NodePresence implements Feature, UnlistedMembers {
         absentees.setRefused(name, current.ended);
         if (live) {
             loop.turn((node, now, out) -> node.probe(name, now, out));
+        } else if (current.ended) {
+            doubts.review();
         }
         refusalSubscribers.forEach(subscriber -> subscriber.accept(name));
         tellEnded(name);
@@ -354,6 +356,12 @@ public final class NodePresence implements Feature, UnlistedMembers {
             absences.onEvents(changes, loop.snapshot().live(), loop.nanoTime());
             missingCount = missing().size();
             unlistedSince = absentees.unlistedSince();
+            if (briefings.looksAfterAll()) {
+                // The earlier verdicts of a large loss have left the dials to members that have failed since.
+                missing().stream()
+                        .filter(name -> !dials.containsKey(name))
+                        .forEach(name -> loop.command(() -> dialIfSilent(name)));
+            }
             boolean duringLoss = absences.openLoss(loop.nanoTime()) != null;
             for (Event.MemberEvent change : changes) {
                 boolean restarted = restarts.onEvent(change);

@@ -42,11 +42,14 @@ final class SplitWatch {
         Map<String, Integer> doubted = absences.inDoubt(nobodyAnswers, loop.nanoTime());
         List<String> suspects = absences.in(Absence.State.SUSPECTED);
         suspects.forEach(doubted::remove);
+        doubted.keySet().removeIf(this::hasEnded);
         if (doubted.isEmpty() && !holds) {
             return;
         }
         holds = !doubted.isEmpty();
-        TreePSet<String> members = present.members().plusAll(doubted.keySet());
+        TreePSet<String> members = present.members()
+                .minusAll(present.members().stream().filter(this::hasEnded).toList())
+                .plusAll(doubted.keySet());
         TreePMap<String, ClusterMember> unlisted = TreePMap.empty();
         for (String name : members) {
             Absentee told = absentees.unlisted(name);
@@ -71,6 +74,10 @@ final class SplitWatch {
         } else {
             loop.conditions().clear(ConditionKind.SPLIT_SUSPECTED);
         }
+    }
+
+    private boolean hasEnded(String name) {
+        return absentees.hasRefused(name) || absences.is(name, Absence.State.DROPPED);
     }
 
     private void onMargin() {

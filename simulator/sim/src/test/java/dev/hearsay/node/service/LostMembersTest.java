@@ -41,7 +41,7 @@ class LostMembersTest implements OneSeed {
         DROPPED,
         /** A firewall on each machine fails its sends. */
         REJECTED,
-        /** The machines refuse connections, as a firewall that resets them does too. */
+        /** The machines refuse connections, which shows that the members have ended. */
         KILLED,
         POWERED_OFF
     }
@@ -53,13 +53,15 @@ class LostMembersTest implements OneSeed {
         AGENT_AND_JAVA
     }
 
+    private static final List<Loss> SILENCES = List.of(Loss.DROPPED, Loss.REJECTED, Loss.POWERED_OFF);
+
     private SimulatedClusters pool;
     private Cluster caller;
     private List<Integer> near;
     private List<Integer> far;
 
     static Stream<Arguments> table() {
-        return Stream.of(Loss.values())
+        return SILENCES.stream()
                 .flatMap(loss -> Stream.of(
                         Arguments.of(1, 1, loss, Keeps.AGENT, "cut_off"),
                         Arguments.of(2, 1, loss, Keeps.NOBODY, ""),
@@ -106,6 +108,23 @@ class LostMembersTest implements OneSeed {
         }
     }
 
+    @ParameterizedTest(name = "{0} stay, {1} are killed")
+    @CsvSource({"1, 1", "1, 2", "2, 1", "3, 2", "2, 2", "2, 3", "5, 5", "2, 10", "1, 4"})
+    void killedInstancesAreNotListed(int staying, int lost) {
+        start(staying, lost);
+        lose(Loss.KILLED).run(ofMinutes(1));
+        assertEquals(List.of(), inJava("web"));
+        assertEquals(List.of(), atAgent("web", any -> true));
+        assertEquals(staying == 1 ? "cut_off" : "", conditions());
+    }
+
+    @Test
+    void silentInstanceStaysListedBesideAKilledOne() {
+        start(2, 2);
+        pool.crash(2).powerOff(3).run(ofMinutes(1));
+        assertEquals(List.of("n3"), inJava("web"));
+    }
+
     @Test
     void aSelectionThatNoHealthyInstanceMatchesGetsLastKnownOnes() {
         start(2, 2);
@@ -126,7 +145,7 @@ class LostMembersTest implements OneSeed {
     }
 
     static Stream<Arguments> restarts() {
-        return Stream.of(Loss.values())
+        return SILENCES.stream()
                 .flatMap(loss -> IntStream.of(2, 3, 10)
                         .boxed()
                         .flatMap(lost -> Stream.of(Arguments.of(lost, loss, true), Arguments.of(lost, loss, false))));
@@ -238,9 +257,9 @@ class LostMembersTest implements OneSeed {
     }
 
     @Test
-    void anAgentThatRestartsLongAfterHalfWereKilledListsWhatTheOthersDo() {
+    void anAgentThatRestartsLongAfterHalfHaveLostPowerListsWhatTheOthersDo() {
         start(2, 2);
-        lose(Loss.KILLED).run(ofHours(2)).crash(0);
+        lose(Loss.POWERED_OFF).run(ofHours(2)).crash(0);
         restartBeside(0, 1);
         // Readiness does not wait for the last known services, which take one more round trip.
         pool.run(ofMillis(10));
@@ -254,10 +273,10 @@ class LostMembersTest implements OneSeed {
     void aMemberThatJoinsBeforeTheLossReachesHalfIsToldAgain() {
         start(5, 5);
         pool.await(pool.terminate(1), ofMinutes(1));
-        pool.run(ofSeconds(20)).crash(5).crash(6).crash(7);
+        pool.run(ofSeconds(20)).powerOff(5).powerOff(6).powerOff(7);
         pool.await(() -> caller.liveMembers().size() == 6, ofMinutes(1));
         restartBeside(1, 0);
-        pool.crash(8).crash(9).run(ofMinutes(1));
+        pool.powerOff(8).powerOff(9).run(ofMinutes(1));
         assertEquals(names(far), inJava("web"));
     }
 
@@ -321,7 +340,7 @@ class LostMembersTest implements OneSeed {
     @Test
     void forcedLeavesEndTheCondition() {
         start(2, 3);
-        lose(Loss.KILLED).run(ofMinutes(1));
+        lose(Loss.POWERED_OFF).run(ofMinutes(1));
         pool.await(caller.forceLeave("n4", false), ofSeconds(30));
         pool.run(ofSeconds(15));
         assertEquals(List.of("n2", "n3"), inJava("web"));
