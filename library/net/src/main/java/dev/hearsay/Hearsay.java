@@ -29,6 +29,7 @@ import dev.hearsay.net.NodeSettings;
 import dev.hearsay.net.host.EnvironmentVariable;
 import dev.hearsay.net.host.HostName;
 import dev.hearsay.net.probe.ProbeServer;
+import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.feature.Metadata;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.join.Seed;
@@ -720,13 +721,14 @@ public final class Hearsay {
          * @throws IllegalArgumentException if a setting breaks its rule; the message names setting, value and rule
          */
         public Cluster open() {
-            return Opening.open(startMember(), readyTimeout);
+            return Opening.open(startMember(), timeToOpen());
         }
 
         /**
          * Does what {@link #open} does, but returns as soon as the ports are bound. Until the member has its cluster's
-         * data, reads of shared state and services throw; {@link Cluster#ready} ends that time. Must not be called on an
-         * event loop of the runtime.
+         * data, reads of shared state and services throw; {@link Cluster#ready} ends that time. Beyond loopback, even a
+         * member without seeds first listens 3 s for a cluster that knows it. Must not be called on an event loop of the
+         * runtime.
          *
          * @throws HearsayException if an address cannot be resolved or bound, or a file cannot be used; the message is
          *     one line for people
@@ -759,7 +761,14 @@ public final class Hearsay {
                     node.transport != TransportMode.UDP,
                     node.datacenter);
             node.meta = metadata.encode(node.name, tags, new SecureRandom().nextInt(), 0);
-            return probeAddress == null ? begin(NetCluster.start(node)) : startWithProbes(node, probeAddress);
+            NetCluster member =
+                    probeAddress == null ? begin(NetCluster.start(node)) : startWithProbes(node, probeAddress);
+            member.feature(NodeArrival.class).listenForCluster(timeToOpen().dividedBy(2));
+            return member;
+        }
+
+        private Duration timeToOpen() {
+            return readyTimeout == null ? Opening.READY_TIMEOUT : readyTimeout;
         }
 
         private NetCluster startWithProbes(NodeSettings node, HostPort address) {

@@ -1,25 +1,21 @@
 package dev.hearsay;
 
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.internal.BootstrapWaits;
 import dev.hearsay.net.JvmExit;
 import dev.hearsay.node.text.Durations;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /** Implements {@link Hearsay.Builder#open} for a member that has started. */
 final class Opening {
-    private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
+    static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
 
     private Opening() {}
 
-    static Cluster open(Cluster cluster, @Nullable Duration readyTimeout) {
+    static Cluster open(Cluster cluster, Duration timeout) {
         try {
-            Duration timeout = readyTimeout == null ? READY_TIMEOUT : readyTimeout;
-            cluster.feature(BootstrapWaits.Target.class).listenForCluster(timeout.dividedBy(2));
             awaitReady(cluster, timeout);
             return cluster;
         } catch (RuntimeException e) {

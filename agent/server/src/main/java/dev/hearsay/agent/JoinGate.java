@@ -44,8 +44,13 @@ final class JoinGate {
         this.state = cluster.feature(NodeSharedState.class);
         this.wait = wait;
         this.certificateExpired = certificateExpired;
-        this.waits = mode == Bootstrap.NEVER || (expectsOthers && (mode != Bootstrap.ALWAYS || !wait.isZero()));
-        new BootstrapWaits(waits ? wait : Duration.ZERO, Duration.ZERO, "join_wait", false).applyTo(cluster);
+        // The member of an agent that knows of no others already listens for its cluster.
+        boolean listens =
+                !expectsOthers && mode != Bootstrap.ALWAYS && node.phase().arriving();
+        this.waits = mode == Bootstrap.NEVER || listens || (expectsOthers && (mode != Bootstrap.ALWAYS || !wait.isZero()));
+        if (!listens) {
+            new BootstrapWaits(waits ? wait : Duration.ZERO, Duration.ZERO, "join_wait", false).applyTo(cluster);
+        }
         this.untilSeeded = expectsOthers ? node.hold() : () -> {};
         node.limitEarlyWrites();
         node.bootstrap(mode);
@@ -57,15 +62,12 @@ final class JoinGate {
         }
     }
 
-    /** Makes the gate of an agent. One that knows of no others is its own sole seed, because a cluster may know the agent. */
+    /** Makes the gate of an agent, which also expects the members in its snapshot. */
     static JoinGate of(
             Cluster cluster, Bootstrap mode, boolean hasSeeds, Duration wait, BooleanSupplier certificateExpired) {
         boolean expectsOthers =
                 hasSeeds || cluster.feature(NodeLifecycle.class).remembered().expectsOthers();
-        Duration forCalls = cluster.feature(NodeArrival.class).waitForCalls(wait);
-        return expectsOthers || forCalls.isZero() || mode == Bootstrap.ALWAYS || mode == Bootstrap.NEVER
-                ? new JoinGate(cluster, mode, expectsOthers, wait, certificateExpired)
-                : new JoinGate(cluster, Bootstrap.AUTO, true, forCalls, certificateExpired);
+        return new JoinGate(cluster, mode, expectsOthers, wait, certificateExpired);
     }
 
     /** Notes that the node has all its seeds. */

@@ -8,6 +8,7 @@ import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
+import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -59,6 +60,7 @@ class JoinGateTest {
     }
 
     private JoinGate seedless(int node) {
+        nodes.cluster(node).feature(NodeArrival.class).listenForCluster(WAIT);
         JoinGate gate = JoinGate.of(nodes.cluster(node), Bootstrap.AUTO, false, WAIT, () -> false);
         gate.onSeeded();
         return gate;
@@ -268,7 +270,7 @@ class JoinGateTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             false | more than half of its seeds answer: 1 of 3 have | remove it from the seeds
-            true  | the cluster refuses this agent's                | give it the cluster's
+            true  | the cluster refuses this agent's                | the side that differs from most members
             """)
     void waitingAgentSaysWhatEndsTheWaitAndNamesHostsOnlyIfAsked(boolean refused, String reason, String remedy) {
         nodes.crash(0);

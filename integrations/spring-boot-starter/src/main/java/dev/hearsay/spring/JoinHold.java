@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.SeedSource;
-import dev.hearsay.api.internal.BootstrapWaits;
 import dev.hearsay.api.internal.DeferredJoin;
 import dev.hearsay.spring.join.FirstJoin;
 import dev.hearsay.spring.join.TestIsolation;
@@ -102,9 +101,8 @@ final class JoinHold implements BeanPostProcessor, DeferredJoin.Framework, First
             return;
         }
         Lifecycle lifecycle = cluster.lifecycle();
-        if (!hasFixedSeeds() && sourceNames(false).isEmpty()) {
-            cluster.feature(BootstrapWaits.Target.class).listenForCluster(joinTimeout());
-        } else if (lifecycle.founded() || lifecycle.phase().arriving()) {
+        boolean expectsOthers = hasFixedSeeds() || !sourceNames(false).isEmpty();
+        if (expectsOthers && (lifecycle.founded() || lifecycle.phase().arriving())) {
             // The application's own bean may have joined already.
             hold = lifecycle.hold();
             held = lifecycle;

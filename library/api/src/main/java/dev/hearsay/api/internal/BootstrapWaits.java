@@ -23,12 +23,16 @@ public record BootstrapWaits(Duration minimum, Duration alone, String setting, b
     public interface Target {
         /** Replaces the waits. */
         void waits(BootstrapWaits waits);
+    }
 
-        /**
-         * Keeps a member that has not searched unready for a moment, unless it is on loopback. The first member of a cluster
-         * often has no seeds, and after a restart only its cluster's calls tell it of the data.
-         */
-        void listenForCluster(Duration atMost);
+    /** Returns the waits of a member without seeds, which listens for its cluster's calls for that time. */
+    public static BootstrapWaits listening(Duration time) {
+        return new BootstrapWaits(time, Duration.ZERO, "", false);
+    }
+
+    /** Returns whether these are the waits of {@link #listening}: no setting asks for their minimum. */
+    public boolean isListening() {
+        return setting.isEmpty() && !minimum.isZero();
     }
 
     /** Gives a member these waits. Any thread. */

@@ -13,7 +13,8 @@ import java.util.List;
  *
  * <pre>
  *   bootstrap is never                                   it waits
- *   always, or auto with every seed on loopback          at once
+ *   always, or auto on loopback with all its seeds       at once
+ *   it has no seeds, and nobody to count                 when it has listened
  *   the majority may rest on members that lack theirs    it waits
  *   more than half of the seeds have answered            after 3 s
  *   that many answer or are broken, and none is silent   after a minute
@@ -21,11 +22,15 @@ import java.util.List;
  * </pre>
  *
  * <p>The 3 s begin with the majority, and not with this member's start. A seed that has just restarted must get the time
- * to hear from its cluster, however long this member has waited for that seed. Broken seeds count because a rollout
- * replaces broken pods only when a corrected one is ready. {@link BootstrapWaits} can only delay a bootstrap.
+ * to hear from its cluster, however long this member has waited for that seed. A seed is broken if it refuses
+ * connections. That counts where no pod is ready, because a rollout replaces broken pods only when a corrected one is
+ * ready, and with the cluster's state file, so that a cluster restarts after a scale-down. {@link BootstrapWaits} can only
+ * delay a bootstrap.
  *
  * @param origin where the counted seeds come from
  * @param deadEnds the starting members that lack their own majority, so that the cluster may lie beyond them
+ * @param onLoopback whether the member and all its seeds are on loopback. A member that other machines reach may lead them astray
+ * @param amongPods whether a {@code ready=} name lists nobody
  * @param alone whether the member knows no other
  * @param inFirstRound whether the seeds are being asked for the first time
  * @param searchNanos the time since the member's first search began
@@ -39,6 +44,8 @@ record BootstrapRule(
         Origin origin,
         SeedCount seeds,
         List<String> deadEnds,
+        boolean onLoopback,
+        boolean amongPods,
         boolean alone,
         boolean inFirstRound,
         long searchNanos,
@@ -109,7 +116,7 @@ record BootstrapRule(
         if (mode == Bootstrap.NEVER) {
             return new Row(FOREVER, ", and may not start a new one because bootstrap is never");
         }
-        if (mode == Bootstrap.ALWAYS || (mode == Bootstrap.AUTO && cannotBeCutOff())) {
+        if (mode == Bootstrap.ALWAYS || (mode == Bootstrap.AUTO && cannotBeCutOff()) || onlyListens()) {
             boolean missesSeed = origin == Origin.SEEDS && alone && seeds.answered() < seeds.hosts();
             return after(missesSeed ? waits.alone().toNanos() - seedsNanos : 0, "");
         }
@@ -126,9 +133,10 @@ record BootstrapRule(
         if (seeds.isMajorityWithBroken()) {
             return after(
                     BROKEN_NANOS - withBrokenNanos,
-                    ", and starts a new one once its seeds have refused connections for a minute, because DNS lists no ready member");
+                    ", and starts a new one once its seeds have refused connections for a minute, because "
+                            + (amongPods ? "DNS lists no ready member" : "it has its cluster's state file"));
         }
-        if (!seeds.silent().isEmpty()) {
+        if (amongPods && !seeds.silent().isEmpty()) {
             return new Row(
                     FOREVER,
                     ", and may not start a new one because a silent pod may have the data",
@@ -149,9 +157,14 @@ record BootstrapRule(
 
     /** A member without seeds whose join has failed is the cluster of one that it was before. The caller has the failure. */
     private boolean cannotBeCutOff() {
-        return seeds.onLoopback()
+        return onLoopback
                 || waits.asOnLoopback()
                 || (origin == Origin.JOINS && (seeds.hosts() == 0 || (alone && seeds.answered() == 0)));
+    }
+
+    /** A member that listens for its cluster is its own sole seed, and so a majority. */
+    private boolean onlyListens() {
+        return origin == Origin.JOINS && seeds.hosts() == 0 && waits.isListening();
     }
 
     private Row after(long nanos, String text) {

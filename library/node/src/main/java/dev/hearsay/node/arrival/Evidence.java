@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * All that a starting member knows at one moment: the input of {@link Readiness}.
  *
- * @param asking whether the answer of a seed or of a flapping member is due, or the application holds the member
+ * @param ignoresRefusals whether most seeds have answered a member that has its cluster's state file
+ * @param asking whether the answer of a seed, of DNS or of a flapping member is due, or the application holds the member
  * @param fromReady how far the fetch from a ready member has come
  * @param merge how far the fetches from all other starting members have come
  * @param unmerged the members whose state the merge still lacks
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 record Evidence(
         BootstrapRule rule,
         List<SeedOutcome> seeds,
+        boolean ignoresRefusals,
         boolean asking,
         List<Answer> members,
         Fetch fromReady,

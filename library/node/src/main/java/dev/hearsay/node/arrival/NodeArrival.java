@@ -7,12 +7,16 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.node.arrival.Status.Kind;
 import dev.hearsay.node.arrival.Status.Outlook;
+import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.join.Joins;
+import dev.hearsay.node.join.SeedOutcome;
 import dev.hearsay.node.partition.NodePartitions;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.Endpoints;
+import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.state.NodeSharedState;
 import java.time.Duration;
 import java.util.List;
@@ -31,6 +35,8 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
 
     /** A member that searches again does not repeat its waits. */
     private @Nullable Long firstSearchAt;
+
+    private boolean bootstrappedFromFiles;
 
     private record Decision(Evidence known, Readiness readiness) {}
 
@@ -107,6 +113,11 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
     }
 
     private void onStep(Evidence known, Readiness readiness) {
+        if (readiness.step() == Readiness.Step.BOOTSTRAP) {
+            // Members without files that start together take a cluster's id only after this step.
+            NodeSharedState state = context.feature(NodeSharedState.class);
+            bootstrappedFromFiles = !state.lineage().stored().ids().isEmpty() && !isBlank();
+        }
         decision = context.lifecycle().isSearching() ? new Decision(known, readiness) : null;
         onTurnEnd();
     }
@@ -136,25 +147,36 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
     }
 
     /**
-     * Returns how long a member that knows of no others should wait, because a cluster may know the member and call it. Zero on
-     * loopback, and if its snapshot says that it was alone. Any thread.
+     * Keeps a member that knows of no others unready for 3 s, or for the given time if that is shorter. The first member of
+     * a cluster often has no seeds, and after a restart only its cluster's calls tell it of the data. No cluster calls a
+     * member on loopback, or one whose snapshot says that it was alone. Any thread.
      */
-    public Duration waitForCalls(Duration atMost) {
-        boolean mayBeCalled = !context.lifecycle().remembered().wasAlone()
-                && !Endpoints.toIp(context.loop().snapshot().self().address().ip())
-                        .isLoopbackAddress();
-        return Duration.ofNanos(
-                mayBeCalled ? Math.min(BootstrapRule.QUIET_NANOS, TimeUnit.NANOSECONDS.convert(atMost)) : 0);
+    public void listenForCluster(Duration atMost) {
+        NodeLifecycle lifecycle = context.lifecycle();
+        if (!lifecycle.hasSearched()
+                && lifecycle.bootstrap() != Bootstrap.ALWAYS
+                && !lifecycle.remembered().wasAlone()
+                && !isOnLoopback(context.loop())) {
+            waits(BootstrapWaits.listening(
+                    Duration.ofNanos(Math.min(BootstrapRule.QUIET_NANOS, TimeUnit.NANOSECONDS.convert(atMost)))));
+            lifecycle.hold().close();
+        }
+    }
+
+    static boolean isOnLoopback(NodeLoop loop) {
+        return Endpoints.toIp(loop.snapshot().self().address().ip()).isLoopbackAddress();
     }
 
     @Override
-    public void listenForCluster(Duration atMost) {
-        Duration wait = waitForCalls(atMost);
-        if (!wait.isZero()
-                && !context.lifecycle().hasSearched()
-                && context.lifecycle().bootstrap() == Bootstrap.AUTO) {
-            waits(new BootstrapWaits(wait, Duration.ZERO, "", false));
-            context.lifecycle().hold().close();
+    public void examine(Checkup checkup) {
+        List<String> missed =
+                joins.missedSeeds().stream().map(SeedOutcome::label).toList();
+        if (bootstrappedFromFiles && !missed.isEmpty()) {
+            checkup.note(
+                    "seeds_not_back",
+                    "it has bootstrapped from state files without these seeds, which may have newer data: "
+                            + BootstrapRule.some(missed),
+                    "start them with their state files, or remove them from the seeds if they are gone for good");
         }
     }
 
@@ -182,6 +204,11 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
     public boolean hasMissedCluster() {
         return !context.lifecycle().hasArrived()
                 || (context.lifecycle().hasBootstrappedUnasked() && joins.hasMissedCluster());
+    }
+
+    /** Returns the members that the seeds lead to and that this member has not joined, for people; empty if there are none. */
+    public String unjoined() {
+        return SeedOutcome.toResult(joins.unjoined()).failures();
     }
 
     /** Returns whether this process has never been ready, and has never met another member. */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A member <em>joins</em> by catching up with a ready member. If there is none, the starting members merge their data
  * and <em>bootstrap</em> a cluster, when the {@link BootstrapRule} allows. A wrong bootstrap lets a rolling update stop
  * the members that have the data. So any sign that a cluster may exist rules it out, here and at every
- * member that knows this one.
+ * member that knows this one. Only members with the cluster's state file outvote a seed that refuses them.
  *
  * @param status what to tell other starting members
  * @param reason why the member is not ready; empty if it is
@@ -114,7 +114,7 @@ record Readiness(
                     kind.unanswered() ? Kind.STALLED : Kind.REFUSED,
                     new Obstacle(kind.problem(), detail, kind.remedy(), cause));
         }
-        boolean refused = known.has(Kind.REFUSED);
+        boolean refused = known.has(Kind.REFUSED) && !known.ignoresRefusals();
         String others = String.join(", ", known.names(refused ? Kind.REFUSED : Kind.STALLED));
         String summary = refused
                 ? "the cluster refuses this member's peers"

@@ -4,6 +4,7 @@ import dev.hearsay.api.Condition;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.OwnLineage;
 import dev.hearsay.node.feature.NodeLifecycle;
+import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.join.SeedOutcome;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Counts a call with another key, label, transport or datacenter as a seed's refusal. A sole seed has no other sign of
  * its cluster, which calls a missing seed twice a second. The caller may be the misconfigured one, so only a member that
- * is alone heeds it, and only while the calls go on. One that was alone before its start has no cluster to miss it. On the
+ * is alone heeds it, and only while the calls go on. One that was alone before its start has no cluster to miss it. A member
+ * with seeds heeds only connections, because any cluster keeps sending packets to the address of its failed member. On the
  * loop.
  */
 final class RefusedCalls {
@@ -32,11 +34,13 @@ final class RefusedCalls {
 
     private final NodeLoop loop;
     private final NodeLifecycle lifecycle;
+    private final Joins joins;
 
     /** When this member last refused a merge with members that may be its own cluster. */
     private @Nullable Long mergeRefusedAt;
 
-    RefusedCalls(NodeLoop loop, NodeLifecycle lifecycle) {
+    RefusedCalls(NodeLoop loop, NodeLifecycle lifecycle, Joins joins) {
+        this.joins = joins;
         this.loop = loop;
         this.lifecycle = lifecycle;
     }
@@ -49,9 +53,9 @@ final class RefusedCalls {
         }
     }
 
-    /** Returns the seeds' outcomes, and those refusals, and the one between a member with new seeds and its own cluster. */
-    List<SeedOutcome> beside(List<SeedOutcome> seeds, OwnLineage lineage) {
-        List<SeedOutcome> all = new ArrayList<>(seeds);
+    /** Returns those refusals, and the one between a member with new seeds and its own cluster. */
+    List<SeedOutcome> signs(OwnLineage lineage) {
+        List<SeedOutcome> all = new ArrayList<>();
         if (lineage.isBetweenClusters()) {
             all.add(SeedOutcome.unresolved("the state file", "its cluster still runs")
                     .withKind(SeedAnswer.REFUSED_MOVE));
@@ -61,7 +65,7 @@ final class RefusedCalls {
         }
         boolean mergeRefused = mergeRefusedAt != null && loop.nanoTime() - mergeRefusedAt <= RECENT_NANOS;
         for (ConditionKind kind : KINDS) {
-            Condition call = loop.conditions().findWithin(kind, RECENT_NANOS);
+            Condition call = loop.conditions().findWithin(kind, RECENT_NANOS, !joins.hasSeeds());
             if (call != null && (kind != ConditionKind.FOREIGN_CLUSTER || mergeRefused)) {
                 all.add(SeedOutcome.unresolved(call.name(), call.detail()).withKind(SeedAnswer.REFUSED_CALLER));
             }

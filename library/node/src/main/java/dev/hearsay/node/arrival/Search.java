@@ -3,6 +3,7 @@ package dev.hearsay.node.arrival;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.internal.BootstrapWaits;
 import dev.hearsay.core.Event;
+import dev.hearsay.core.membership.OwnLineage;
 import dev.hearsay.node.arrival.BootstrapRule.Origin;
 import dev.hearsay.node.arrival.Evidence.Fetch;
 import dev.hearsay.node.arrival.Evidence.Wait;
@@ -13,12 +14,14 @@ import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.Obstacle;
 import dev.hearsay.node.join.Joins;
+import dev.hearsay.node.join.Seed;
 import dev.hearsay.node.join.SeedOutcome;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.PublishedView;
 import dev.hearsay.node.runtime.SeedAnswer;
 import dev.hearsay.node.state.NodeSharedState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -58,7 +61,7 @@ final class Search {
     private final NodeLifecycle lifecycle;
     private final Joins joins;
     private final Survey survey;
-    private final RecentRefusals recentRefusals = new RecentRefusals();
+    private final OwnLineage lineage;
     private final RefusedCalls refusedCalls;
     private final FirstFetches fromReady;
     private final FirstFetches merge;
@@ -101,7 +104,8 @@ final class Search {
         this.lifecycle = context.lifecycle();
         this.joins = joins;
         this.survey = new Survey(context, this::stepSoon);
-        this.refusedCalls = new RefusedCalls(loop, lifecycle);
+        this.lineage = context.feature(NodeSharedState.class).lineage();
+        this.refusedCalls = new RefusedCalls(loop, lifecycle, joins);
         this.fromReady = new FirstFetches(context, survey, this::step);
         this.merge = new FirstFetches(context, survey, this::onMerged);
         this.nameCheck = new NameCheck(loop, joins, survey, this::stepSoon);
@@ -204,17 +208,21 @@ final class Search {
     }
 
     private Evidence gather() {
-        List<SeedOutcome> seeds = recentRefusals.update(joins.outcomes(), loop.nanoTime());
+        List<SeedOutcome> seeds = new ArrayList<>(joins.outcomes());
         survey.update(seeds, blocked);
         BootstrapRule rule = rule();
+        boolean ignoresRefusals = lineage.hasClusterFile() && rule.seeds().isMajority();
+        seeds.removeIf(seed -> ignoresRefusals && seed.kind().refused());
+        seeds.addAll(joins.unmetPods());
+        seeds.addAll(refusedCalls.signs(lineage));
         // Single joins may follow each other without end, as through a snapshot's members, so a wait bounds them.
         boolean asking = rule.minimumWait() == Wait.OVER ? joins.inFirstRound() : joins.underWay();
         Fetch merged = merge.slowest(survey.sources());
         return new Evidence(
                 rule,
-                refusedCalls.beside(
-                        seeds, context.feature(NodeSharedState.class).lineage()),
-                asking || lifecycle.isHeld() || joins.doubtsFailure(),
+                seeds,
+                ignoresRefusals,
+                asking || lifecycle.isHeld() || joins.awaitsEvidence(),
                 survey.answers(),
                 fromReady.furthest(),
                 merged == Fetch.RUNNING && hasStalled() ? Fetch.STALLED : merged,
@@ -227,10 +235,12 @@ final class Search {
         Origin origin = joins.hasSeeds()
                 ? Origin.SEEDS
                 : lifecycle.remembered().expectsOthers() ? Origin.SNAPSHOT : Origin.JOINS;
+        List<SeedOutcome> counted = origin == Origin.SNAPSHOT ? joins.rememberedOutcomes() : joins.completeOutcomes();
+        boolean hasFile = lineage.hasClusterFile();
+        // Behind a ready name, the platform knows better than the file whether a closed port hides a running member.
         SeedCount seeds = SeedCount.of(
-                origin == Origin.SNAPSHOT ? joins.rememberedOutcomes() : joins.completeOutcomes(),
-                joins::listsNobodyAsReady);
-        List<String> deadEnds = survey.lackingMajority();
+                counted, seed -> joins.listsNobodyAsReady(seed) || (hasFile && !Seed.hasReadyName(seed)));
+        List<String> deadEnds = hasFile ? List.of() : survey.lackingMajority();
         long since = majorityAt == null ? now : majorityAt;
         majorityAt = seeds.isMajorityDespite(deadEnds.size()) ? since : null;
         long withBrokenSince = withBrokenAt == null ? now : withBrokenAt;
@@ -241,6 +251,8 @@ final class Search {
                 origin,
                 seeds,
                 deadEnds,
+                seeds.onLoopback() && NodeArrival.isOnLoopback(loop),
+                counted.stream().map(seed -> seed.result().seed()).anyMatch(joins::listsNobodyAsReady),
                 loop.snapshot().live() <= 1,
                 joins.inFirstRound(),
                 now - firstBegan,
@@ -316,9 +328,11 @@ final class Search {
     }
 
     private void report(@Nullable Obstacle obstacle, BootstrapRule.Row rule) {
-        if (obstacle != null) {
+        long age = loop.nanoTime() - began;
+        // In a rollout, DNS still lists the pod that has just left, and a ready member answers a moment later.
+        if (obstacle != null && (obstacle.cause() != Obstacle.Cause.NO_ANSWER || age >= SLOW_NANOS)) {
             raise(obstacle.reason(), obstacle.remedy());
-        } else if (readiness.step() == Step.WAIT && !rule.remedy().isEmpty() && loop.nanoTime() - began >= WARN_NANOS) {
+        } else if (readiness.step() == Step.WAIT && !rule.remedy().isEmpty() && age >= WARN_NANOS) {
             raise(NodeLifecycle.SEARCHES + rule.textWithHosts(), rule.remedy());
         } else {
             loop.conditions().clear(ConditionKind.JOIN_REFUSED);

@@ -15,8 +15,8 @@ import java.util.function.Predicate;
  * How many hosts the seeds stand for, and how many of those have answered. A member that is a seed counts itself once. A
  * name without an address counts as one absent host.
  *
- * @param broken the hosts that refuse connections, while the platform lists none of their seed's members as ready
- * @param silent the addresses of the hosts that neither answer nor refuse; empty unless the platform lists nobody as ready
+ * @param broken the hosts that refuse connections, of the seeds for which that counts
+ * @param silent the addresses of the hosts that neither answer nor refuse
  * @param missing the hosts that have not answered
  * @param hasSelf whether this member is one of the hosts
  * @param hasUnknownName whether a seed has no address
@@ -31,8 +31,8 @@ record SeedCount(
         boolean hasSelf,
         boolean hasUnknownName,
         boolean onLoopback) {
-    /** @param hasNoReadyMember whether the platform says so of a seed */
-    static SeedCount of(List<SeedOutcome> outcomes, Predicate<String> hasNoReadyMember) {
+    /** @param refusalsCount whether a seed's closed ports count like answers */
+    static SeedCount of(List<SeedOutcome> outcomes, Predicate<String> refusalsCount) {
         Map<String, List<SeedOutcome>> addressesOf = new LinkedHashMap<>();
         outcomes.forEach(each -> addressesOf
                 .computeIfAbsent(each.result().seed(), seed -> new ArrayList<>())
@@ -49,27 +49,26 @@ record SeedCount(
         List<String> silent = new ArrayList<>();
         for (List<SeedOutcome> seed : bySeed) {
             List<SeedOutcome> fresh = withoutAliases(seed, hasSelf).stream()
-                    .filter(each -> seen.add(key(each)))
+                    .filter(each -> seen.add(each.key()))
                     .toList();
             hasSelf |= SeedOutcome.has(fresh, SeedAnswer.SELF);
             hosts += countHosts(fresh);
-            answered += countHosts(fresh.stream().filter(SeedCount::hasAnswered).toList());
+            answered += countHosts(fresh.stream().filter(SeedOutcome::hasAnswered).toList());
             known += countHosts(fresh.stream()
-                    .filter(each -> hasAnswered(each)
+                    .filter(each -> each.hasAnswered()
                             || (each.kind() == SeedAnswer.PORT_CLOSED
-                                    && hasNoReadyMember.test(each.result().seed())))
+                                    && refusalsCount.test(each.result().seed())))
                     .toList());
             silent.addAll(silentAddresses(fresh));
         }
-        boolean nobodyReady = addressesOf.keySet().stream().anyMatch(hasNoReadyMember);
         return new SeedCount(
                 answered,
                 known - answered,
                 hosts,
-                nobodyReady ? silent : List.of(),
+                silent,
                 outcomes.stream()
-                        .filter(each -> !hasAnswered(each))
-                        .map(SeedCount::label)
+                        .filter(each -> !each.hasAnswered())
+                        .map(SeedOutcome::label)
                         .distinct()
                         .toList(),
                 hasSelf,
@@ -89,7 +88,7 @@ record SeedCount(
         return lacking == 0 ? isMajority() : hasSelf && 2 * Math.max(1, answered - lacking) > hosts;
     }
 
-    /** A silent host may be cut off with the data, and the platform calls it unready too. Broken hosts do not outvote it. */
+    /** A silent host may be cut off with the data, so broken hosts do not outvote it. */
     boolean isMajorityWithBroken() {
         return silent.isEmpty() && 2 * (answered + broken) > hosts;
     }
@@ -102,7 +101,7 @@ record SeedCount(
         boolean onLoopback = seed.stream().allMatch(SeedOutcome::isOnLoopback);
         Set<Boolean> families = new HashSet<>();
         return seed.stream()
-                .filter(each -> onLoopback || !each.isOnLoopback() || hasAnswered(each))
+                .filter(each -> onLoopback || !each.isOnLoopback() || each.hasAnswered())
                 .filter(each -> each.kind() != SeedAnswer.SELF || (!hasSelf && families.add(isIpv6(each))))
                 .toList();
     }
@@ -111,7 +110,7 @@ record SeedCount(
     private static List<String> silentAddresses(List<SeedOutcome> seed) {
         return countHosts(seed.stream().filter(each -> !isSilent(each)).toList()) == countHosts(seed)
                 ? List.of()
-                : seed.stream().filter(SeedCount::isSilent).map(SeedCount::key).toList();
+                : seed.stream().filter(SeedCount::isSilent).map(SeedOutcome::key).toList();
     }
 
     /** A dual-stack host has an address in both families, so the larger family of a name counts. */
@@ -122,21 +121,6 @@ record SeedCount(
 
     private static boolean isIpv6(SeedOutcome seed) {
         return seed.result().address().startsWith("[");
-    }
-
-    private static String key(SeedOutcome seed) {
-        return seed.result().address().isEmpty()
-                ? seed.result().seed()
-                : seed.result().address();
-    }
-
-    private static String label(SeedOutcome outcome) {
-        String seed = outcome.result().seed();
-        return key(outcome).startsWith(seed) ? key(outcome) : seed + " (" + key(outcome) + ")";
-    }
-
-    private static boolean hasAnswered(SeedOutcome seed) {
-        return seed.kind() == SeedAnswer.JOINED || seed.kind() == SeedAnswer.SELF;
     }
 
     private static boolean isSilent(SeedOutcome seed) {

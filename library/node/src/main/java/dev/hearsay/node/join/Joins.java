@@ -262,9 +262,24 @@ public final class Joins {
         search.askBetweenRounds();
     }
 
-    /** On the loop: see {@link RetryJoin#doubtsFailure}. */
-    public boolean doubtsFailure() {
-        return search.doubtsFailure();
+    /** On the loop: see {@link RetryJoin#awaitsEvidence}. */
+    public boolean awaitsEvidence() {
+        return search.awaitsEvidence();
+    }
+
+    /** On the loop: returns the pods that a {@code ready=} name lists, and where the last round has found no live member. */
+    public List<SeedOutcome> unmetPods() {
+        return search.unmetPods();
+    }
+
+    /** On the loop: see {@link RetryJoin#missedSeeds}. */
+    public List<SeedOutcome> missedSeeds() {
+        return search.missedSeeds();
+    }
+
+    /** On the loop: see {@link RetryJoin#unjoined}. */
+    public List<SeedOutcome> unjoined() {
+        return search.unjoined();
     }
 
     /** Returns whether the search has yet to hear from all its seeds and sources. */

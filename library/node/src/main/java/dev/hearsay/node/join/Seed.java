@@ -99,7 +99,8 @@ public record Seed(String text, String host, int port, boolean whole) {
         return new Seed(text, address.host(), address.port() < 0 ? defaultPort : address.port());
     }
 
-    private static boolean hasReadyName(String text) {
+    /** Returns whether a seed is written as {@code ready=NAME/host}. */
+    public static boolean hasReadyName(String text) {
         return text.strip().regionMatches(true, 0, READY, 0, READY.length());
     }
 

@@ -34,6 +34,23 @@ public record SeedOutcome(JoinResult.Seed result, SeedAnswer kind, boolean tried
                 .toList());
     }
 
+    /** Returns whether a member is there that admits this one. */
+    public boolean hasAnswered() {
+        return kind == SeedAnswer.JOINED || kind == SeedAnswer.SELF;
+    }
+
+    /** Returns the seed with its address, for people. */
+    public String label() {
+        return result.address().isEmpty() || result.address().startsWith(result.seed())
+                ? key()
+                : result.seed() + " (" + result.address() + ")";
+    }
+
+    /** Returns the address, or the seed if it has none. */
+    public String key() {
+        return result.address().isEmpty() ? result.seed() : result.address();
+    }
+
     public boolean isOnLoopback() {
         return result.address().startsWith("127.") || result.address().startsWith("[::1]");
     }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * One round of the search. The fixed seeds and each source's answer get a join of their own, so a source that hangs
@@ -14,6 +15,7 @@ final class SeedRound {
     private final BiFunction<List<Seed>, Consumer<List<SeedOutcome>>, JoinRun> startJoin;
     private final Consumer<List<SeedOutcome>> onDone;
     private final List<JoinRun> joins = new ArrayList<>();
+    private final List<Supplier<List<SeedOutcome>>> parts = new ArrayList<>();
     private final List<SeedOutcome> results = new ArrayList<>();
     private int pending;
     private boolean abandoned;
@@ -28,7 +30,9 @@ final class SeedRound {
 
     void start(List<Seed> fixed, List<SourceCaller> sources) {
         pending = 1 + sources.size();
-        joins.add(startJoin.apply(fixed, this::collect));
+        JoinRun join = startJoin.apply(fixed, this::collect);
+        joins.add(join);
+        parts.add(join::outcomes);
         for (SourceCaller source : sources) {
             var _ = source.refresh().thenRun(() -> onAnswer(source));
         }
@@ -53,27 +57,28 @@ final class SeedRound {
             unanswered++;
             collect(List.of(SeedOutcome.unresolved(source.name(), source.failure())));
         } else {
-            joins.add(startJoin.apply(answer, outcomes -> onTried(source, outcomes)));
+            JoinRun join = startJoin.apply(answer, outcomes -> {
+                source.onTried(outcomes);
+                collect(withoutStrangers(source, outcomes));
+            });
+            joins.add(join);
+            parts.add(() -> withoutStrangers(source, join.outcomes()));
         }
     }
 
     /** A refusal by another cluster's member says nothing about this node's cluster. */
-    private void onTried(SourceCaller source, List<SeedOutcome> outcomes) {
-        source.onTried(outcomes);
-        collect(outcomes.stream()
+    private static List<SeedOutcome> withoutStrangers(SourceCaller source, List<SeedOutcome> outcomes) {
+        return outcomes.stream()
                 .map(each -> each.kind().refused()
                                 && source.source().mayBeForeign(each.result().seed())
                         ? each.withKind(SeedAnswer.ABSENT)
                         : each)
-                .toList());
+                .toList();
     }
 
-    /** Returns the seeds that have let this member in so far, or have shown that its name is taken. */
-    List<SeedOutcome> answered() {
-        return joins.stream()
-                .flatMap(join -> join.outcomes().stream())
-                .filter(each -> each.kind() == SeedAnswer.JOINED || each.kind() == SeedAnswer.NAME_TAKEN)
-                .toList();
+    /** Returns the outcomes that the joins have so far. */
+    List<SeedOutcome> soFar() {
+        return parts.stream().flatMap(part -> part.get().stream()).toList();
     }
 
     private void collect(List<SeedOutcome> part) {

@@ -43,6 +43,9 @@ public final class ConditionList {
 
         long since;
 
+        /** When the incident last happened in another way than by a packet. */
+        @Nullable Long besidesPackets;
+
         boolean logged;
 
         boolean awaitsDoctor;
@@ -76,9 +79,16 @@ public final class ConditionList {
     }
 
     /** Lists an incident for three minutes, and logs at most one a minute for each remedy, which must be a constant. */
-    public synchronized void observe(ConditionKind kind, String detail, String remedy) {
+    public void observe(ConditionKind kind, String detail, String remedy) {
+        observe(kind, detail, remedy, false);
+    }
+
+    synchronized void observe(ConditionKind kind, String detail, String remedy, boolean byPacket) {
         long now = clock.getAsLong();
         Slot slot = put(kind, detail, remedy);
+        if (!byPacket) {
+            slot.besidesPackets = now;
+        }
         slot.expires = now + INCIDENT_NANOS;
         LogLimit lines = slot.lines.computeIfAbsent(remedy, absent -> new LogLimit());
         if (lines.pass(now)) {
@@ -127,11 +137,13 @@ public final class ConditionList {
     }
 
     /** Returns the incident of that kind if it has happened within that many nanoseconds, otherwise null. */
-    public synchronized @Nullable Condition findWithin(ConditionKind kind, long nanos) {
+    public synchronized @Nullable Condition findWithin(ConditionKind kind, long nanos, boolean alsoByPacket) {
         Slot slot = slots.get(kind);
-        return slot == null || slot.expires == null || clock.getAsLong() - (slot.expires - INCIDENT_NANOS) > nanos
-                ? null
-                : slot.condition;
+        if (slot == null || slot.expires == null) {
+            return null;
+        }
+        Long last = alsoByPacket ? Long.valueOf(slot.expires - INCIDENT_NANOS) : slot.besidesPackets;
+        return last != null && clock.getAsLong() - last <= nanos ? slot.condition : null;
     }
 
     /** Returns for how long the node has been in that state, or null if it is not. */

@@ -19,7 +19,7 @@ record Evidence(Own own, Search search, Others others) {
      * @param states those of the members that matter to shared state and may still run
      * @param absent whether such a member misses pings
      * @param current whether one does, some member may stay, and each that may has shown this member's data since its last change
-     * @param missed whether this member may never have met its cluster
+     * @param missed whether this member may never have met its cluster, or its seeds lead to members that it has not joined
      * @param many whether so many members are unsuspected that an offer has enough to try
      */
     record Others(Set<Presence> states, boolean absent, boolean current, boolean missed, boolean many) {}

@@ -3,6 +3,7 @@ package dev.hearsay.node.shutdown;
 import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.Loss;
@@ -69,6 +70,7 @@ public final class Losses implements Feature {
         if (outcome == Succession.LOST) {
             logLoss();
             logSilent(context.feature(NodePresence.class).absentees());
+            logUnjoined(context.feature(NodeArrival.class).unjoined());
         } else if (stored && writes > 0 && outcome == Succession.DONE) {
             log.warn(
                     "member '{}' stops with writes that may be only in its state file. They reach the cluster if a member starts with that file and joins (writes: {})",
@@ -117,6 +119,15 @@ public final class Losses implements Feature {
                     context.name(),
                     members.toString().replaceAll("\\p{Cc}+", " "),
                     SilentMembers.ifStopped("run 'hearsay force-leave NAME'"));
+        }
+    }
+
+    private void logUnjoined(String seeds) {
+        if (!seeds.isEmpty()) {
+            log.info(
+                    "member '{}' does not count as the last member, because its seeds lead to members that it has not joined: {}",
+                    context.name(),
+                    seeds.replaceAll("\\p{Cc}+", " "));
         }
     }
 

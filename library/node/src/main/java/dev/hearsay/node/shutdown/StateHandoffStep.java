@@ -145,7 +145,7 @@ final class StateHandoffStep {
                         statesOfOthers(),
                         absent,
                         absent && othersHaveEverything(),
-                        arrival.hasMissedCluster(),
+                        arrival.hasMissedCluster() || !arrival.unjoined().isEmpty(),
                         areManyAlive()));
     }
 

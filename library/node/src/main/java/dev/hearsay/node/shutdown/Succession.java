@@ -9,8 +9,8 @@ import dev.hearsay.node.shutdown.Evidence.Search;
  * What a stopping member does next about its data, as a pure function of the {@link Evidence}.
  *
  * <p>Another member counts as stopped only on evidence: that member has said so, or its process has ended. A silent
- * member may be hung or cut off, so the handoff waits for that member until the deadline. It then reports a loss if that
- * member may lack something. A state file changes nothing: the member cannot know whether its file will ever be opened again.
+ * member may be hung or cut off, so if that member may lack something, the handoff waits for it until the deadline, and
+ * then reports a loss. A state file changes nothing: the member cannot know whether its file will ever be opened again.
  */
 enum Succession {
     /** The core offers the state to the members that it lists. */
@@ -58,7 +58,9 @@ enum Succession {
         if (known.search().newCandidate()) {
             return OFFER;
         }
-        boolean awaitsAbsentee = leavesStateBehind(known) && known.others().absent();
+        boolean awaitsAbsentee = leavesStateBehind(known)
+                && known.others().absent()
+                && (!known.others().current() || known.own().lostElsewhere());
         return awaitsAbsentee || !known.search().seedsAsked() ? SEARCH : conclude(known);
     }
 

@@ -49,7 +49,7 @@ class SeedCountTest {
             r+10.0.0.1:1 rx10.0.0.2:1 a-                          | true  | ''
             r+10.0.0.1:1 rx10.0.0.2:1 r-[fd00::1]:1 r-[fd00::2]:1 | true  | ''
             r+10.0.0.1:1 r-10.0.0.2:1 r+[fd00::1]:1 r-[fd00::2]:1 | false | 10.0.0.2:1 [fd00::2]:1
-            a+10.0.0.1:1 ax10.0.0.2:1 a-10.0.0.3:1                | false | ''
+            a+10.0.0.1:1 ax10.0.0.2:1 a-10.0.0.3:1                | false | 10.0.0.3:1
             """)
     void brokenHostsCountOnlyWhileNoHostIsSilent(String outcomes, boolean majority, String silent) {
         SeedCount count = SeedCount.of(outcomes(outcomes), "r"::equals);

@@ -43,7 +43,8 @@ class SuccessionTest {
             SEARCH      | UNCONFIRMED_WRITES | ENDED        | 60000 | SILENT             | seedsAsked absent
             LOST        | UNCONFIRMED_WRITES | ENDED        |  1000 | SILENT             | seedsAsked
             SEARCH      | VALUES             | ENDED        | 60000 | SILENT             | seedsAsked absent
-            SEARCH      | VALUES             | ENDED        | 60000 | SILENT             | seedsAsked absent current
+            DONE        | VALUES             | ENDED        |  1000 | SILENT             | seedsAsked absent current
+            SEARCH      | VALUES             | ENDED        | 60000 | SILENT             | seedsAsked absent current lostElsewhere
             ANNOUNCE    | VALUES             | ENDED        |   999 | RUNNING            | seedsAsked
             LOST        | VALUES             | ENDED        |  1000 | RUNNING            | seedsAsked
             DONE        | TRACES             | ENDED        |  1000 | SILENT             | seedsAsked absent

@@ -290,17 +290,6 @@ class ArrivalTest implements OneSeed {
     }
 
     @Test
-    void aRefusalOutlastsARestartOfTheSeed() {
-        pool.wrongKey(1, true);
-        seeds(1, "n0");
-        pool.run(ofMinutes(5)).crash(0).run(ofMinutes(2)).restart(0);
-        pool.run(ofMinutes(5));
-        assertEquals(Phase.SEARCHING, life(1).phase());
-        pool.crash(0);
-        awaitReady(1, ofMinutes(4));
-    }
-
-    @Test
     void aRefusalEndsWhenTheSeedLetsTheMemberIn() {
         pool.wrongKey(0, true);
         seeds(1, "n0");

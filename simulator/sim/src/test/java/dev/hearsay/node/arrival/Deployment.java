@@ -3,24 +3,30 @@ package dev.hearsay.node.arrival;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
+import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.api.State;
 import dev.hearsay.core.Prng;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
  * Machines whose application reads a flag as soon as its member is ready. The name "pods" lists the machines that run,
- * and "s0", "s1" and so on each list one machine while it runs.
+ * "ready" those that are ready or were so 20 s ago, and "s0", "s1" and so on each list one machine while it runs. "host0"
+ * and so on are second names for the machines.
  */
 final class Deployment {
     /** What became of the members that started after the flag was written. */
@@ -33,9 +39,13 @@ final class Deployment {
     final SimulatedClusters clusters;
     private final Bootstrap mode;
     private final Prng random;
-    private final Set<Integer> running = new TreeSet<>();
-    private final Set<Integer> ready = new TreeSet<>();
-    private boolean written;
+    final Set<Integer> running = new TreeSet<>();
+    final Set<Integer> ready = new TreeSet<>();
+
+    /** Until when a cache of DNS lists a machine as ready. */
+    private final Map<Integer, Duration> cachedUntil = new TreeMap<>();
+
+    private String flag = "";
     private boolean empty;
 
     Deployment(SimulatedClustersBuilder builder, Bootstrap mode) {
@@ -47,9 +57,20 @@ final class Deployment {
         this.mode = mode;
         this.random = new Prng(Prng.mix(clusters.seed()));
         IntStream.range(0, clusters.size()).forEach(clusters::crash);
-        clusters.dns(name -> running.stream()
-                .filter(machine -> name.equals("pods") || name.equals("s" + machine))
+        clusters.dns(name -> IntStream.range(0, clusters.size())
+                .filter(machine -> lists(name, machine))
+                .boxed()
                 .toList());
+    }
+
+    private boolean lists(String name, int machine) {
+        return switch (name) {
+            case "pods" -> running.contains(machine);
+            case "ready" ->
+                ready.contains(machine)
+                        || clusters.now().compareTo(cachedUntil.getOrDefault(machine, Duration.ZERO)) < 0;
+            default -> name.equals("host" + machine) || (name.equals("s" + machine) && running.contains(machine));
+        };
     }
 
     /** Starts the first machines, writes the flag, and lets the quick retries of a young cluster end. */
@@ -60,9 +81,13 @@ final class Deployment {
     }
 
     Deployment write() {
-        clusters.await(flags(0).put("flag", "chosen"), ofSeconds(10));
+        return write(0, "chosen");
+    }
+
+    Deployment write(int machine, String value) {
+        clusters.await(flags(machine).put("flag", value), ofSeconds(10));
         clusters.run(ofMinutes(4).plus(upTo(60)));
-        written = true;
+        flag = value;
         return this;
     }
 
@@ -78,9 +103,10 @@ final class Deployment {
         running.add(machine);
         member.lifecycle().bootstrap(mode);
         member.seeds(seeds.isEmpty() ? Seeds.of() : Seeds.of(seeds));
+        member.feature(NodeArrival.class).listenForCluster(ofMinutes(1));
         var _ = member.ready().thenRun(() -> {
             ready.add(machine);
-            empty |= written && flags(machine).get("flag") == null;
+            empty |= !flag.isEmpty() && flags(machine).get("flag") == null;
         });
         return this;
     }
@@ -100,10 +126,40 @@ final class Deployment {
         return forget(machine);
     }
 
+    /** Returns the report of the machine's last stop. */
+    ShutdownReport report(int machine) {
+        return clusters.cluster(machine).gracefulLeave().report().orElseThrow();
+    }
+
     private Deployment forget(int machine) {
         running.remove(machine);
-        ready.remove(machine);
+        return unready(machine);
+    }
+
+    /** The machine fails its readiness probe, and stays among the pods. */
+    Deployment unready(int machine) {
+        if (ready.remove(machine)) {
+            cachedUntil.put(machine, clusters.now().plusSeconds(20));
+        }
         return this;
+    }
+
+    /** Fails unless exactly these machines are ready, in one cluster, and with the last value of the flag. */
+    void assertOneClusterOf(Set<Integer> machines, String story) {
+        List<String> waits = machines.stream()
+                .filter(machine -> !ready.contains(machine))
+                .map(machine ->
+                        "n" + machine + ": " + clusters.cluster(machine).lifecycle().reason())
+                .toList();
+        assertEquals(machines, ready, () -> "a start never ends, or ends too soon: " + story + waits);
+        for (int machine : machines) {
+            assertEquals(flag, flags(machine).get("flag"), () -> "the data is lost: " + story);
+            assertEquals(machines.size(), clusters.cluster(machine).liveMembers().size(), () -> "apart: " + story);
+        }
+    }
+
+    void assertNobodyWasEmpty(String story) {
+        assertFalse(empty, () -> "a member was ready without the data: " + story);
     }
 
     Deployment isolate(int... machines) {
