@@ -75,7 +75,8 @@ public final class Mismatch {
         conditions.observe(
                 e.reason() == DropReason.WRONG_LABEL ? ConditionKind.LABEL_MISMATCH : ConditionKind.KEY_MISMATCH,
                 "dropped a " + what + " from " + text(from) + ": " + e.getMessage(),
-                hint.equals(KEYS_DIFFER) ? hint + SEPARATE_CLUSTERS : hint);
+                hint.equals(KEYS_DIFFER) ? hint + SEPARATE_CLUSTERS : hint,
+                what.equals("packet"));
     }
 
     /** Reports a refused connection. The difference continues a sentence about the other side. */
