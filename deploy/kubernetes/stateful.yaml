@@ -76,6 +76,11 @@ spec:
         app.kubernetes.io/name: hearsay
         app.kubernetes.io/instance: "hearsay"
         app.kubernetes.io/version: "0.10.0"
+      annotations:
+        config.linkerd.io/skip-inbound-ports: "7946"
+        config.linkerd.io/skip-outbound-ports: "7946"
+        traffic.sidecar.istio.io/excludeInboundPorts: "7946"
+        traffic.sidecar.istio.io/excludeOutboundPorts: "7946"
     spec:
       # Covers -shutdown-timeout and the end of the process.
       terminationGracePeriodSeconds: 45

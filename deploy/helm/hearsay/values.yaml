@@ -31,6 +31,9 @@ tls:
   peers: []
   # Serves Consul's API and the agent's own with the same certificate. Probes and metrics stay plain.
   https: false
+# Takes the gossip port out of the sidecars of Istio and Linkerd, if a key or TLS protects it. Behind a sidecar, a pod
+# cannot tell a dead member from a hung one, so some starts never end. The port is added to those in podAnnotations.
+bypassMesh: true
 # A secret whose entry "access" has named tokens. Without consul.enabled, it also needs the entry "token": an admin token for commands in the pods.
 accessSecret: ""
 # Keeps clusters apart when a pod's address is reused. A template. Use "" in a pool with Serf's agents.
@@ -42,7 +45,8 @@ clusterDomain: ""
 seeds: []
 # Whether a pod that finds no ready member starts a new cluster: majority, auto, never or always. With majority, more than
 # half of the addresses of the pods and of "seeds" must answer. While no pod is ready, a pod that has refused connections
-# for a minute counts too, unless another pod is silent. Use "" with an image before 0.7.
+# for a minute counts too, unless another pod is silent. A ready pod always rules a new cluster out.
+# Use "" with an image before 0.7.
 bootstrap: majority
 # Who votes on leases: a number for the first pods of this StatefulSet, such as 3, or a list of members' names.
 voters: 0

@@ -8,6 +8,12 @@
 {{- /* 0440, or 0444 without a group: the files belong to root. */}}
 {{- $secretMode := ternary 292 288 (empty (.Values.podSecurityContext).fsGroup) }}
 {{- $annotations := deepCopy (.Values.podAnnotations | default dict) }}
+{{- /* An upgrade with --reuse-values has no bypassMesh. */}}
+{{- if and (ne (toString .Values.bypassMesh) "false") (or .Values.encrypt.enabled (.Values.tls).existingSecret) }}
+{{- range list "traffic.sidecar.istio.io/excludeInboundPorts" "traffic.sidecar.istio.io/excludeOutboundPorts" "config.linkerd.io/skip-inbound-ports" "config.linkerd.io/skip-outbound-ports" }}
+{{- $_ := set $annotations . (append (get $annotations . | nospace | splitList ",") "7946" | compact | uniq | join ",") }}
+{{- end }}
+{{- end }}
 {{- with .Values.config }}
 {{- /* A changed configuration starts a rollout. */}}
 {{- $_ := set $annotations "checksum/config" (toJson . | sha256sum) }}

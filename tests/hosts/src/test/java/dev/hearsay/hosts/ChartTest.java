@@ -124,6 +124,29 @@ class ChartTest {
         assertThrows(IOException.class, () -> template("--set=clusterDomain=." + domain));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            replicas=1                                                        | 7946
+            bypassMesh=null                                                   | 7946
+            encrypt.enabled=false,tls.existingSecret=tls,tls.peers={a}        | 7946
+            podAnnotations.config\\.linkerd\\.io/skip-outbound-ports=4222-4223 | 4222-4223,7946
+            encrypt.enabled=false                                             |
+            bypassMesh=false                                                  |
+            """)
+    void gossipLeavesTheMeshOnlyWhereItIsProtected(String values, String ports) throws Exception {
+        Map<String, String> annotations =
+                template("--set=" + values).pod().getMetadata().getAnnotations();
+        assertEquals(ports, annotations.get("config.linkerd.io/skip-outbound-ports"));
+        assertEquals(ports == null ? 0 : 4, annotations.size());
+    }
+
+    @Test
+    void manualTakesGossipOutOfTheMeshAsTheChartDoes() throws Exception {
+        assertEquals(
+                template("--set=replicas=1").pod().getMetadata().getAnnotations(),
+                Manifest.documented().pod().getMetadata().getAnnotations());
+    }
+
     @Test
     void bootstrapReachesTheAgent() throws Exception {
         assertTrue(template("--set=bootstrap=never").container().getArgs().contains("-bootstrap=never"));

@@ -83,21 +83,22 @@ record Manifest(List<HasMetadata> objects) {
 
     /** The lines that the manual gives an application's container. */
     static Container documentedContainer() throws IOException {
-        return YAML.readValue(documented(0), Container.class);
+        return documented().container();
     }
 
     static Service documentedService() throws IOException {
-        return parse(documented(1)).headlessService();
+        return documented().headlessService();
     }
 
-    private static String documented(int block) throws IOException {
+    /** Returns the manual's Deployment with its Services. */
+    static Manifest documented() throws IOException {
         String page = Files.readString(Path.of("../../docs/run/kubernetes.md"));
-        return Pattern.compile("(?s)```yaml(.*?)```")
+        return parse(Pattern.compile("(?s)```yaml(.*?)```")
                 .matcher(page)
                 .results()
-                .toList()
-                .get(block)
-                .group(1);
+                .findFirst()
+                .orElseThrow()
+                .group(1));
     }
 
     <T> List<T> all(Class<T> kind) {

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.hearsay.hosts.PodNetwork.Pod;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,10 +83,7 @@ class PodsTest {
             // Network plugins announce the new hardware address.
             a.host().run("ip", "neighbour", "flush", "all");
             network.publish(foreign);
-            // The calls of the other cluster would keep it from starting its own.
-            List<String> command = new ArrayList<>(List.of("env", "HEARSAY_BOOTSTRAP=always"));
-            command.addAll(Host.java(PodApplication.class));
-            ProcessOnHost stranger = foreign.start(Manifest.documentedContainer(), command);
+            ProcessOnHost stranger = application(foreign);
             stranger.awaitLog("shared [foreign]");
             stranger.awaitLog("the labels differ");
             ProcessOnHost replacement = application(network.pod("shop", "c", "10.3.0.3"));
