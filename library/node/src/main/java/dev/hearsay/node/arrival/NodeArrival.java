@@ -19,6 +19,7 @@ import dev.hearsay.node.runtime.Endpoints;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.state.NodeSharedState;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,8 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
     /** A member that searches again does not repeat its waits. */
     private @Nullable Long firstSearchAt;
 
-    private boolean bootstrappedFromFiles;
+    /** The seeds that a bootstrap from state files has done without, until they return. */
+    private final List<SeedOutcome> notBack = new ArrayList<>();
 
     private record Decision(Evidence known, Readiness readiness) {}
 
@@ -113,10 +115,12 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
     }
 
     private void onStep(Evidence known, Readiness readiness) {
-        if (readiness.step() == Readiness.Step.BOOTSTRAP) {
-            // Members without files that start together take a cluster's id only after this step.
-            NodeSharedState state = context.feature(NodeSharedState.class);
-            bootstrappedFromFiles = !state.lineage().stored().ids().isEmpty() && !isBlank();
+        // Members without files that start together take a cluster's id only after this step.
+        if (readiness.step() == Readiness.Step.BOOTSTRAP
+                && !context.feature(NodeSharedState.class).lineage().stored().ids().isEmpty()
+                && !isBlank()) {
+            notBack.clear();
+            joins.outcomes().stream().filter(seed -> !seed.hasAnswered()).forEach(notBack::add);
         }
         decision = context.lifecycle().isSearching() ? new Decision(known, readiness) : null;
         onTurnEnd();
@@ -169,13 +173,17 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
 
     @Override
     public void examine(Checkup checkup) {
-        List<String> missed =
-                joins.missedSeeds().stream().map(SeedOutcome::label).toList();
-        if (bootstrappedFromFiles && !missed.isEmpty()) {
+        // An unknown name has no address to return at, and DNS may have dropped an address.
+        List<String> unanswered = joins.outcomes().stream()
+                .filter(seed -> !seed.hasAnswered())
+                .map(SeedOutcome::label)
+                .toList();
+        notBack.removeIf(seed -> !unanswered.contains(seed.label()));
+        if (!notBack.isEmpty()) {
             checkup.note(
                     "seeds_not_back",
                     "it has bootstrapped from state files without these seeds, which may have newer data: "
-                            + BootstrapRule.some(missed),
+                            + BootstrapRule.some(notBack.stream().map(SeedOutcome::label).toList()),
                     "start them with their state files, or remove them from the seeds if they are gone for good");
         }
     }
@@ -190,14 +198,8 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
         return !runsWithoutName && context.lifecycle().hasArrived();
     }
 
-    /** See {@link Joins#withdraw}. */
-    public void withdraw(Runnable next) {
-        joins.withdraw(next);
-    }
-
-    /** See {@link Joins#awaitsFirstReply}. */
-    public boolean awaitsFirstReply() {
-        return joins.awaitsFirstReply();
+    public Joins joins() {
+        return joins;
     }
 
     /** Returns whether the member was meant to join a cluster and has not: it never became ready, or alone beside loopback seeds. */
@@ -208,7 +210,7 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
 
     /** Returns the members that the seeds lead to and that this member has not joined, for people; empty if there are none. */
     public String unjoined() {
-        return SeedOutcome.toResult(joins.unjoined()).failures();
+        return SeedOutcome.toResult(joins.rounds().unjoined()).failures();
     }
 
     /** Returns whether this process has never been ready, and has never met another member. */
@@ -220,6 +222,11 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
     public void onEvents(List<Event> events) {
         if (search != null && !search.isOver()) {
             search.onEvents(events);
+        }
+        for (Event event : events) {
+            if (event instanceof Event.MemberJoined back) {
+                notBack.removeIf(seed -> seed.key().equals(back.member().address().toString()));
+            }
         }
     }
 }

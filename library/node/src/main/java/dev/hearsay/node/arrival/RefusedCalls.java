@@ -4,7 +4,6 @@ import dev.hearsay.api.Condition;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.OwnLineage;
 import dev.hearsay.node.feature.NodeLifecycle;
-import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.join.SeedOutcome;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
@@ -34,13 +33,11 @@ final class RefusedCalls {
 
     private final NodeLoop loop;
     private final NodeLifecycle lifecycle;
-    private final Joins joins;
 
     /** When this member last refused a merge with members that may be its own cluster. */
     private @Nullable Long mergeRefusedAt;
 
-    RefusedCalls(NodeLoop loop, NodeLifecycle lifecycle, Joins joins) {
-        this.joins = joins;
+    RefusedCalls(NodeLoop loop, NodeLifecycle lifecycle) {
         this.loop = loop;
         this.lifecycle = lifecycle;
     }
@@ -54,7 +51,7 @@ final class RefusedCalls {
     }
 
     /** Returns those refusals, and the one between a member with new seeds and its own cluster. */
-    List<SeedOutcome> signs(OwnLineage lineage) {
+    List<SeedOutcome> signs(OwnLineage lineage, boolean hasSeeds) {
         List<SeedOutcome> all = new ArrayList<>();
         if (lineage.isBetweenClusters()) {
             all.add(SeedOutcome.unresolved("the state file", "its cluster still runs")
@@ -65,7 +62,7 @@ final class RefusedCalls {
         }
         boolean mergeRefused = mergeRefusedAt != null && loop.nanoTime() - mergeRefusedAt <= RECENT_NANOS;
         for (ConditionKind kind : KINDS) {
-            Condition call = loop.conditions().findWithin(kind, RECENT_NANOS, !joins.hasSeeds());
+            Condition call = loop.conditions().findWithin(kind, RECENT_NANOS, !hasSeeds);
             if (call != null && (kind != ConditionKind.FOREIGN_CLUSTER || mergeRefused)) {
                 all.add(SeedOutcome.unresolved(call.name(), call.detail()).withKind(SeedAnswer.REFUSED_CALLER));
             }

@@ -14,6 +14,7 @@ import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.Obstacle;
 import dev.hearsay.node.join.Joins;
+import dev.hearsay.node.join.RetryJoin;
 import dev.hearsay.node.join.Seed;
 import dev.hearsay.node.join.SeedOutcome;
 import dev.hearsay.node.runtime.ConditionKind;
@@ -60,6 +61,7 @@ final class Search {
     private final NodeLoop loop;
     private final NodeLifecycle lifecycle;
     private final Joins joins;
+    private final RetryJoin rounds;
     private final Survey survey;
     private final OwnLineage lineage;
     private final RefusedCalls refusedCalls;
@@ -103,9 +105,10 @@ final class Search {
         this.loop = context.loop();
         this.lifecycle = context.lifecycle();
         this.joins = joins;
+        this.rounds = joins.rounds();
         this.survey = new Survey(context, this::stepSoon);
         this.lineage = context.feature(NodeSharedState.class).lineage();
-        this.refusedCalls = new RefusedCalls(loop, lifecycle, joins);
+        this.refusedCalls = new RefusedCalls(loop, lifecycle);
         this.fromReady = new FirstFetches(context, survey, this::step);
         this.merge = new FirstFetches(context, survey, this::onMerged);
         this.nameCheck = new NameCheck(loop, joins, survey, this::stepSoon);
@@ -172,7 +175,7 @@ final class Search {
         long usual = survey.waitsAsLatecomer() ? LATECOMER_PAUSE_NANOS : USUAL_PAUSE_NANOS;
         long pause = Math.max(Math.min(age, usual), Math.min(age / 64, MAX_PAUSE_NANOS));
         if (remainingNanos > 0) {
-            joins.askBetweenRounds();
+            rounds.askBetweenRounds();
             pause = Math.min(pause, remainingNanos);
         }
         loop.schedule(this::tick, pause);
@@ -213,16 +216,16 @@ final class Search {
         BootstrapRule rule = rule();
         boolean ignoresRefusals = lineage.hasClusterFile() && rule.seeds().isMajority();
         seeds.removeIf(seed -> ignoresRefusals && seed.kind().refused());
-        seeds.addAll(joins.unmetPods());
-        seeds.addAll(refusedCalls.signs(lineage));
+        seeds.addAll(rounds.unmetPods());
+        seeds.addAll(refusedCalls.signs(lineage, rounds.hasSeeds()));
         // Single joins may follow each other without end, as through a snapshot's members, so a wait bounds them.
-        boolean asking = rule.minimumWait() == Wait.OVER ? joins.inFirstRound() : joins.underWay();
+        boolean asking = rule.minimumWait() == Wait.OVER ? rounds.inFirstRound() : joins.underWay();
         Fetch merged = merge.slowest(survey.sources());
         return new Evidence(
                 rule,
                 seeds,
                 ignoresRefusals,
-                asking || lifecycle.isHeld() || joins.awaitsEvidence(),
+                asking || lifecycle.isHeld() || rounds.awaitsEvidence(),
                 survey.answers(),
                 fromReady.furthest(),
                 merged == Fetch.RUNNING && hasStalled() ? Fetch.STALLED : merged,
@@ -232,14 +235,14 @@ final class Search {
 
     private BootstrapRule rule() {
         long now = loop.nanoTime();
-        Origin origin = joins.hasSeeds()
+        Origin origin = rounds.hasSeeds()
                 ? Origin.SEEDS
                 : lifecycle.remembered().expectsOthers() ? Origin.SNAPSHOT : Origin.JOINS;
         List<SeedOutcome> counted = origin == Origin.SNAPSHOT ? joins.rememberedOutcomes() : joins.completeOutcomes();
         boolean hasFile = lineage.hasClusterFile();
         // Behind a ready name, the platform knows better than the file whether a closed port hides a running member.
         SeedCount seeds = SeedCount.of(
-                counted, seed -> joins.listsNobodyAsReady(seed) || (hasFile && !Seed.hasReadyName(seed)));
+                counted, seed -> rounds.listsNobodyAsReady(seed) || (hasFile && !Seed.hasReadyName(seed)));
         List<String> deadEnds = hasFile ? List.of() : survey.lackingMajority();
         long since = majorityAt == null ? now : majorityAt;
         majorityAt = seeds.isMajorityDespite(deadEnds.size()) ? since : null;
@@ -252,11 +255,11 @@ final class Search {
                 seeds,
                 deadEnds,
                 seeds.onLoopback() && NodeArrival.isOnLoopback(loop),
-                counted.stream().map(seed -> seed.result().seed()).anyMatch(joins::listsNobodyAsReady),
+                counted.stream().map(seed -> seed.result().seed()).anyMatch(rounds::listsNobodyAsReady),
                 loop.snapshot().live() <= 1,
-                joins.inFirstRound(),
+                rounds.inFirstRound(),
                 now - firstBegan,
-                joins.nanosWithSeeds(),
+                rounds.nanosWithSeeds(),
                 now - since,
                 now - withBrokenSince);
     }
@@ -268,12 +271,9 @@ final class Search {
                 .map(member -> member.address().toString())
                 .collect(Collectors.toCollection(TreeSet::new));
         List<SeedOutcome> seeds = joins.completeOutcomes().stream()
-                .map(seed -> seed.kind() != SeedAnswer.SELF
-                                && live.contains(seed.result().address())
-                        ? seed.withKind(SeedAnswer.JOINED)
-                        : seed)
+                .map(seed -> !seed.hasAnswered() && live.contains(seed.key()) ? seed.withKind(SeedAnswer.JOINED) : seed)
                 .toList();
-        return SeedCount.of(seeds, joins::listsNobodyAsReady).isMajority();
+        return SeedCount.of(seeds, rounds::listsNobodyAsReady).isMajority();
     }
 
     private void act(Evidence known) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * How many hosts the seeds stand for, and how many of those have answered. A member that is a seed counts itself once. A
@@ -33,10 +34,8 @@ record SeedCount(
         boolean onLoopback) {
     /** @param refusalsCount whether a seed's closed ports count like answers */
     static SeedCount of(List<SeedOutcome> outcomes, Predicate<String> refusalsCount) {
-        Map<String, List<SeedOutcome>> addressesOf = new LinkedHashMap<>();
-        outcomes.forEach(each -> addressesOf
-                .computeIfAbsent(each.result().seed(), seed -> new ArrayList<>())
-                .add(each));
+        Map<String, List<SeedOutcome>> addressesOf = outcomes.stream()
+                .collect(Collectors.groupingBy(each -> each.result().seed(), LinkedHashMap::new, Collectors.toList()));
         // Names with several addresses come first, so that a seed which repeats one of them adds no host.
         List<List<SeedOutcome>> bySeed = addressesOf.values().stream()
                 .sorted(Comparator.comparingInt(addresses -> -addresses.size()))

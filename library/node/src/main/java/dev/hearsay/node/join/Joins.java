@@ -242,49 +242,9 @@ public final class Joins {
         return all;
     }
 
-    /** On the loop: returns whether the member has seeds or sources, which it asks until they answer. */
-    public boolean hasSeeds() {
-        return search.hasSeeds();
-    }
-
-    /** On the loop: see {@link ReadyNames#listsNobody}. */
-    public boolean listsNobodyAsReady(String seed) {
-        return search.listsNobodyAsReady(seed);
-    }
-
-    /** On the loop: returns the time since the member first got seeds or sources; 0 before that. */
-    public long nanosWithSeeds() {
-        return search.nanosWithSeeds();
-    }
-
-    /** On the loop: see {@link RetryJoin#askBetweenRounds}. */
-    public void askBetweenRounds() {
-        search.askBetweenRounds();
-    }
-
-    /** On the loop: see {@link RetryJoin#awaitsEvidence}. */
-    public boolean awaitsEvidence() {
-        return search.awaitsEvidence();
-    }
-
-    /** On the loop: returns the pods that a {@code ready=} name lists, and where the last round has found no live member. */
-    public List<SeedOutcome> unmetPods() {
-        return search.unmetPods();
-    }
-
-    /** On the loop: see {@link RetryJoin#missedSeeds}. */
-    public List<SeedOutcome> missedSeeds() {
-        return search.missedSeeds();
-    }
-
-    /** On the loop: see {@link RetryJoin#unjoined}. */
-    public List<SeedOutcome> unjoined() {
-        return search.unjoined();
-    }
-
-    /** Returns whether the search has yet to hear from all its seeds and sources. */
-    public boolean inFirstRound() {
-        return search.inFirstRound();
+    /** Returns the standing search through the seeds and sources. */
+    public RetryJoin rounds() {
+        return search;
     }
 
     /** See {@link dev.hearsay.api.Pool#awaitsSeedSource}. */

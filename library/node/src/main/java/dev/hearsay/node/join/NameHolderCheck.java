@@ -19,9 +19,21 @@ import org.slf4j.LoggerFactory;
  * node, and the join succeeds when the seed has declared it failed.
  *
  * <p>Serf's agents probe it no sooner than usual, and accept the new address only when they have forgotten the failed
- * member, about a minute later.
+ * member, about a minute later. On the loop.
+ *
+ * @param join joins through one address
+ * @param over whether nobody waits any more
+ * @param onVerdict gets the outcome of the join through the seed, failed if the name is taken
+ * @param since when the seed has named the holder
  */
-final class NameHolderCheck {
+record NameHolderCheck(
+        NodeLoop loop,
+        BiConsumer<Address, Consumer<PendingJoins.Outcome>> join,
+        BooleanSupplier over,
+        Address seed,
+        PendingJoins.Holder holder,
+        Consumer<PendingJoins.Outcome> onVerdict,
+        long since) {
     /** How long the others have to declare a silent holder failed. A guess, above the usual suspicion timeouts. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
@@ -29,37 +41,7 @@ final class NameHolderCheck {
 
     private static final Logger log = LoggerFactory.getLogger(NameHolderCheck.class);
 
-    private final NodeLoop loop;
-    private final BiConsumer<Address, Consumer<PendingJoins.Outcome>> join;
-    private final BooleanSupplier over;
-    private final Address seed;
-    private final PendingJoins.Holder holder;
-    private final Consumer<PendingJoins.Outcome> onVerdict;
-    private final long since;
-
-    /**
-     * Prepares a check, which {@link #look} begins. On the loop.
-     *
-     * @param join joins through one address
-     * @param over whether nobody waits any more
-     * @param onVerdict gets the outcome of the join through the seed, failed if the name is taken
-     */
-    NameHolderCheck(
-            NodeLoop loop,
-            BiConsumer<Address, Consumer<PendingJoins.Outcome>> join,
-            BooleanSupplier over,
-            Address seed,
-            PendingJoins.Holder holder,
-            Consumer<PendingJoins.Outcome> onVerdict) {
-        this.loop = loop;
-        this.join = join;
-        this.over = over;
-        this.seed = seed;
-        this.holder = holder;
-        this.onVerdict = onVerdict;
-        this.since = loop.nanoTime();
-    }
-
+    /** Begins the check. */
     void look() {
         join.accept(holder.address(), answer -> {
             PendingJoins.Holder there = answer.holder();

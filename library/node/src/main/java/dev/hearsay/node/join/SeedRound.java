@@ -16,7 +16,6 @@ final class SeedRound {
     private final Consumer<List<SeedOutcome>> onDone;
     private final List<JoinRun> joins = new ArrayList<>();
     private final List<Supplier<List<SeedOutcome>>> parts = new ArrayList<>();
-    private final List<SeedOutcome> results = new ArrayList<>();
     private int pending;
     private boolean abandoned;
     private int unanswered;
@@ -30,7 +29,7 @@ final class SeedRound {
 
     void start(List<Seed> fixed, List<SourceCaller> sources) {
         pending = 1 + sources.size();
-        JoinRun join = startJoin.apply(fixed, this::collect);
+        JoinRun join = startJoin.apply(fixed, _ -> onPartDone());
         joins.add(join);
         parts.add(join::outcomes);
         for (SourceCaller source : sources) {
@@ -55,11 +54,13 @@ final class SeedRound {
         List<Seed> answer = source.answer();
         if (answer == null) {
             unanswered++;
-            collect(List.of(SeedOutcome.unresolved(source.name(), source.failure())));
+            List<SeedOutcome> failure = List.of(SeedOutcome.unresolved(source.name(), source.failure()));
+            parts.add(() -> failure);
+            onPartDone();
         } else {
             JoinRun join = startJoin.apply(answer, outcomes -> {
                 source.onTried(outcomes);
-                collect(withoutStrangers(source, outcomes));
+                onPartDone();
             });
             joins.add(join);
             parts.add(() -> withoutStrangers(source, join.outcomes()));
@@ -81,10 +82,9 @@ final class SeedRound {
         return parts.stream().flatMap(part -> part.get().stream()).toList();
     }
 
-    private void collect(List<SeedOutcome> part) {
-        results.addAll(part);
+    private void onPartDone() {
         if (--pending == 0) {
-            onDone.accept(List.copyOf(results));
+            onDone.accept(soFar());
         }
     }
 }

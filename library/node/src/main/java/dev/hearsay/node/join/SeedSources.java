@@ -82,40 +82,28 @@ final class SeedSources {
     }
 
     private void report() {
-        reportFailures();
-        reportSplit();
+        report(
+                ConditionKind.SEED_SOURCE_FAILING,
+                callers.stream()
+                        .filter(each -> !each.failure().isEmpty())
+                        .map(each -> "gets no seeds from " + each.name() + " (" + each.failure() + ")")
+                        .collect(Collectors.joining(", and ")),
+                "repair the source. The member keeps asking, and members that have met are not affected");
+        report(
+                ConditionKind.POOL_SPLIT,
+                callers.stream()
+                        .filter(each -> !each.outsiders().isEmpty())
+                        .map(each ->
+                                each.name() + " lists members that do not join: " + String.join(", ", each.outsiders()))
+                        .collect(Collectors.joining("; ")),
+                "let each member advertise an address that the others reach. Give separate applications each its own label (hearsay.label), and remove members that are gone from the source");
     }
 
-    private void reportSplit() {
-        String detail = callers.stream()
-                .filter(caller -> !caller.outsiders().isEmpty())
-                .map(caller ->
-                        caller.name() + " lists members that do not join: " + String.join(", ", caller.outsiders()))
-                .collect(Collectors.joining("; "));
+    private void report(ConditionKind kind, String detail, String remedy) {
         if (detail.isEmpty()) {
-            loop.conditions().clear(ConditionKind.POOL_SPLIT);
+            loop.conditions().clear(kind);
         } else {
-            loop.conditions()
-                    .raise(
-                            ConditionKind.POOL_SPLIT,
-                            detail,
-                            "let each member advertise an address that the others reach. Give separate applications each its own label (hearsay.label), and remove members that are gone from the source");
-        }
-    }
-
-    private void reportFailures() {
-        String detail = callers.stream()
-                .filter(caller -> !caller.failure().isEmpty())
-                .map(caller -> "gets no seeds from " + caller.name() + " (" + caller.failure() + ")")
-                .collect(Collectors.joining(", and "));
-        if (detail.isEmpty()) {
-            loop.conditions().clear(ConditionKind.SEED_SOURCE_FAILING);
-        } else {
-            loop.conditions()
-                    .raise(
-                            ConditionKind.SEED_SOURCE_FAILING,
-                            detail,
-                            "repair the source. The member keeps asking, and members that have met are not affected");
+            loop.conditions().raise(kind, detail, remedy);
         }
     }
 

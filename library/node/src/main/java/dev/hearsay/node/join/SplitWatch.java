@@ -37,13 +37,10 @@ final class SplitWatch {
         Map<String, Outsider> before = outsiders;
         outsiders = new TreeMap<>();
         for (SeedOutcome outcome : outcomes) {
-            String address = outcome.result().address().isEmpty()
-                    ? outcome.result().seed()
-                    : outcome.result().address();
+            String address = outcome.key();
             String renewer = renewals.get(outcome.result().seed());
             Outsider known = before.get(address);
-            boolean absent = outcome.tried()
-                    && (outcome.kind().unanswered() || outcome.kind().clusterMayExist());
+            boolean absent = outcome.tried() && !outcome.hasAnswered();
             boolean rival = outcome.kind() == SeedAnswer.SELF
                     && (renewer != null || (known != null && now - known.renewedAt < RENEWAL_NANOS));
             if (!absent && !rival) {

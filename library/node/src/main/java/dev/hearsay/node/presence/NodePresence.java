@@ -302,14 +302,10 @@ public final class NodePresence implements Feature, UnlistedMembers {
         }
     }
 
-    /**
-     * Prepares this member's stop. Ignores earlier refusals, because a process may since have started at such an address
-     * beyond a split. Completes when the newest members know the absentees, or after a second, and never fails.
-     */
-    public CompletableFuture<Void> beginStop() {
+    /** Prepares this member's stop. Ignores earlier refusals: a process may since have started there, beyond a split. */
+    public void beginStop() {
         stopping = true;
         dials.clear();
-        return briefings.tellNewest();
     }
 
     /** Returns who is absent, for a newcomer's {@link #learn}. */
@@ -356,7 +352,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
             absences.onEvents(changes, loop.snapshot().live(), loop.nanoTime());
             missingCount = missing().size();
             unlistedSince = absentees.unlistedSince();
-            if (briefings.looksAfterAll()) {
+            if (loop.snapshot().live() <= Briefings.FANOUT) {
                 // The earlier verdicts of a large loss have left the dials to members that have failed since.
                 missing().stream()
                         .filter(name -> !dials.containsKey(name))
@@ -366,7 +362,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
             for (Event.MemberEvent change : changes) {
                 boolean restarted = restarts.onEvent(change);
                 briefings.onEvent(change, restarted, duringLoss);
-                if (change instanceof Event.MemberJoined && briefings.isChosenFor(change.member())) {
+                if (change instanceof Event.MemberJoined && briefings.isChosenFor(change.member(), Briefings.FANOUT)) {
                     absences.failedAt(change.member().address()).forEach(name -> loop.command(() -> dial(name, 0)));
                 }
                 if (restarted) {
@@ -404,7 +400,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
         boolean collects = member != null
                 && member.claimed() == MemberState.DEAD
                 && Absentees.isAbsent(member)
-                && briefings.isChosenFor(member);
+                && briefings.isChosenFor(member, Briefings.FANOUT);
         if (silent && of(name) != Presence.ENDED && (firewalls.onSilent(name) || refuses(name) || collects)) {
             dial(name, 0);
         }

@@ -69,8 +69,7 @@ public final class Losses implements Feature {
                 outcome == Succession.LOST, outcome == Succession.LAST_MEMBER, writes, entries, states, tasks);
         if (outcome == Succession.LOST) {
             logLoss();
-            logSilent(context.feature(NodePresence.class).absentees());
-            logUnjoined(context.feature(NodeArrival.class).unjoined());
+            logWhyNotLast();
         } else if (stored && writes > 0 && outcome == Succession.DONE) {
             log.warn(
                     "member '{}' stops with writes that may be only in its state file. They reach the cluster if a member starts with that file and joins (writes: {})",
@@ -112,18 +111,16 @@ public final class Losses implements Feature {
                         : "");
     }
 
-    private void logSilent(List<String> members) {
+    private void logWhyNotLast() {
+        List<String> members = context.feature(NodePresence.class).absentees();
+        String seeds = context.feature(NodeArrival.class).unjoined();
         if (!members.isEmpty()) {
             log.info(
                     "member '{}' does not count as the last member, because {} may still run. Before you stop a whole cluster, {}",
                     context.name(),
                     members.toString().replaceAll("\\p{Cc}+", " "),
                     SilentMembers.ifStopped("run 'hearsay force-leave NAME'"));
-        }
-    }
-
-    private void logUnjoined(String seeds) {
-        if (!seeds.isEmpty()) {
+        } else if (!seeds.isEmpty()) {
             log.info(
                     "member '{}' does not count as the last member, because its seeds lead to members that it has not joined: {}",
                     context.name(),

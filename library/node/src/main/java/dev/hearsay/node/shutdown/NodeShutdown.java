@@ -241,7 +241,7 @@ public final class NodeShutdown implements GracefulLeave, LeaveBudget, Feature {
         onLeave.run();
         if (context.isNameTaken()) {
             // A leave message has only a name, so the others would remove that name's holder.
-            context.feature(NodeArrival.class).withdraw(this::onLeft);
+            context.feature(NodeArrival.class).joins().withdraw(this::onLeft);
         } else {
             loop.redialStalled();
             loop.turn((node, now, out) -> node.leave(now, out));

@@ -70,9 +70,9 @@ final class StateHandoffStep {
     Step begin() {
         context.lifecycle().depart(Phase.HANDING_OFF);
         core.prepare();
-        CompletableFuture<Void> newcomersTold = presence.beginStop();
+        presence.beginStop();
         presence.onRefusal(member -> loop.turn((node, now, out) -> core.passOver(member, now, out)));
-        return Step.until(() -> advance() && newcomersTold.isDone())
+        return Step.until(this::advance)
                 .lateIf(core::isTransferring)
                 .losing(Loss.WRITES, core::unconfirmedWrites)
                 .losing(Loss.ENTRIES, () -> Succession.leavesStateBehind(evidence()) ? (int) values().count() : 0);
@@ -130,7 +130,7 @@ final class StateHandoffStep {
         NodeArrival arrival = context.feature(NodeArrival.class);
         // The members that a newcomer has met so far may be leaving too.
         boolean joining = data == Data.NONE
-                ? arrival.awaitsFirstReply()
+                ? arrival.joins().awaitsFirstReply()
                 : !context.lifecycle().hasArrived() && context.joining();
         boolean absent = !presence.absentees().isEmpty();
         return new Evidence(
