@@ -47,7 +47,8 @@ final class JoinGate {
         // The member of an agent that knows of no others already listens for its cluster.
         boolean listens =
                 !expectsOthers && mode != Bootstrap.ALWAYS && node.phase().arriving();
-        this.waits = mode == Bootstrap.NEVER || listens || (expectsOthers && (mode != Bootstrap.ALWAYS || !wait.isZero()));
+        this.waits =
+                mode == Bootstrap.NEVER || listens || (expectsOthers && (mode != Bootstrap.ALWAYS || !wait.isZero()));
         if (!listens) {
             new BootstrapWaits(waits ? wait : Duration.ZERO, Duration.ZERO, "join_wait", false).applyTo(cluster);
         }

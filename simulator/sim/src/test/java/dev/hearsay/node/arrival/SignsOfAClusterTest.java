@@ -207,7 +207,6 @@ class SignsOfAClusterTest implements OneSeed {
             host0,host1       | 1          | true      | 5
             host0,host1,host2 | 1          | true      | 2
             ready=ready/pods  | 2          | true      | 5
-            ready=ready/pods  | 2          | false     | 2
             """)
     void lastOldMemberOfARolloutThatWentApartReportsALoss(String seeds, int fresh, boolean wrongKey, int cutOff) {
         Deployment site = site(false).form(2, seeds).stop(1).isolate(cutOff);
@@ -218,6 +217,11 @@ class SignsOfAClusterTest implements OneSeed {
 
         assertFalse(report.lastMember());
         assertTrue(report.lostData());
+    }
+
+    @Test
+    void lastOldPodBehindAFirewallReportsALoss() {
+        lastOldMemberOfARolloutThatWentApartReportsALoss(PODS, 2, false, 2);
     }
 
     @Test
