@@ -31,7 +31,7 @@ import org.springframework.util.unit.DataSize;
  * @param transport How members reach each other. Defaults to udp, or to tcp with a TLS bundle.
  * @param label Label of the cluster. Members with different labels ignore each other.
  * @param datacenter Name of the datacenter. Members that name different ones do not join.
- * @param bootstrap Whether a member that finds no ready member starts a new cluster. With majority it does once most seeds have answered, and with auto also if all seeds are on loopback.
+ * @param bootstrap Whether a member that finds no ready member starts a new cluster. With majority it does once most seeds have answered, and with auto also if the member and all seeds are on loopback.
  * @param joinTimeout How long the start waits for a seed, or for the next part of the catalog, before it goes on without them.
  * @param drain How long the web server keeps accepting requests at shutdown, after the service is withdrawn.
  * @param shutdownTimeout How long the member's shutdown may take, including the drain. Set it below the supervisor's grace period. With 0 the default deadlines apply, which fit 25 seconds unless the drain is above 2 seconds, a job holds its lock, or shared state is still being transferred.

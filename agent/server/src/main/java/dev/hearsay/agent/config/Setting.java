@@ -110,7 +110,7 @@ public enum Setting {
             choice("bootstrap", "auto", "auto|majority|never|always")
                     .flag(
                             "-bootstrap",
-                            "Whether to bootstrap a new cluster if no ready member is found. auto: once most seeds answer, or if all are on loopback.")),
+                            "Whether to bootstrap a new cluster if no ready member is found. auto: once most seeds answer, or if the agent and all seeds are on loopback.")),
     VOTERS(list("voters", RawValue::voters)
             .flag("-voters", "NAME,...", "The members that vote on leases, usually three. The same on all members.")
             .example("[web-1, web-2, web-3]")),
