@@ -7,8 +7,8 @@ import java.util.Locale;
 /** Whether a member that finds no ready member may start a new cluster. A member that finds one always joins it. */
 public enum Bootstrap {
     /**
-     * Is {@link #MAJORITY}, unless every seed is on loopback: then the member asks each seed once. A name that does not
-     * exist is an absent seed. This is the default.
+     * Is {@link #MAJORITY}, unless the member and all its seeds are on loopback: then it asks each seed once. A name that
+     * does not exist is an absent seed. This is the default.
      */
     AUTO,
 
@@ -23,9 +23,10 @@ public enum Bootstrap {
 
     /**
      * Bootstraps when more than half of the seeds' addresses have answered, and no cluster has called for 3 seconds. The
-     * member also waits while a cluster may exist: a seed refuses the member or hangs, the member's name is taken, or a
-     * DNS look-up fails. A member without seeds counts the members in its snapshot instead, and is ready at
-     * once if there are none.
+     * member also waits while a cluster may exist: a seed refuses the member or hangs, the member's name is taken, a
+     * DNS look-up fails, or a {@code ready=} name lists a pod that the member has not met. With its cluster's state file, a
+     * member also counts seeds that have refused connections for a minute, and a majority outvotes a seed that refuses it.
+     * A member without seeds counts the members in its snapshot instead, or else only itself.
      */
     MAJORITY;
 

@@ -202,7 +202,7 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
         return joins;
     }
 
-    /** Returns whether the member was meant to join a cluster and has not: it never became ready, or alone beside loopback seeds. */
+    /** Returns whether the member was meant to join a cluster and has not: it never became ready, or alone beside closed ports. */
     public boolean hasMissedCluster() {
         return !context.lifecycle().hasArrived()
                 || (context.lifecycle().hasBootstrappedUnasked() && joins.hasMissedCluster());
