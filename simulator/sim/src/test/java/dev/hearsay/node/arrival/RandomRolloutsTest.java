@@ -39,7 +39,7 @@ class RandomRolloutsTest {
         KILL,
         PAUSE,
         POWER_LOSS,
-        /** All members lose power. They have state files. */
+        /** All machines lose power, so the platform starts nothing. The members have state files. */
         POWER_CUT
     }
 
@@ -106,7 +106,9 @@ class RandomRolloutsTest {
 
         private void roll() {
             boolean hitsNewMembers = fault == Fault.FIREWALL || fault == Fault.DNS || fault == Fault.STALE_KEY;
-            int oldAtFault = old.size() - (hitsNewMembers ? 0 : random.nextInt(old.size()));
+            // A sole member without a file does not survive a crash.
+            int steps = old.size() - (wanted == 1 ? 1 : 0);
+            int oldAtFault = old.size() - (hitsNewMembers ? 0 : random.nextInt(steps));
             int endsAt = -1;
             for (int second = 0; second < 900 && (faulty || !old.isEmpty() || fresh.size() < wanted); second++) {
                 if (endsAt < 0 && old.size() == oldAtFault) {
@@ -115,7 +117,9 @@ class RandomRolloutsTest {
                 } else if (second == endsAt) {
                     endFault();
                 }
-                advance();
+                if (!(faulty && fault == Fault.POWER_CUT)) {
+                    advance();
+                }
                 site.after(1);
             }
             assertEquals(List.of(), List.copyOf(old), () -> "the rollout never ends: " + story);

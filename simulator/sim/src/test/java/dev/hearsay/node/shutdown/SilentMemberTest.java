@@ -52,7 +52,7 @@ class SilentMemberTest implements OneSeed {
 
     @ParameterizedTest
     @CsvSource({"nothing, false", "a fact, false", "a write, true", "a deletion, true", "another's write, true"})
-    void lossIsReportedOnlyIfTheSilentMemberMayLackSomething(String change, boolean lost) {
+    void stopWaitsAndReportsALossOnlyIfTheSilentMemberMayLackSomething(String change, boolean lost) {
         start("n0").powerOff(1).run(ofHours(1));
         switch (change) {
             case "a fact" -> clusters.await(clusters.cluster(0).services().register(Service.of("web", 80)), MINUTE);
@@ -78,7 +78,7 @@ class SilentMemberTest implements OneSeed {
 
         assertEquals(lost, report.lostData());
         assertFalse(report.lastMember());
-        assertTrue(took.compareTo(ofSeconds(20)) > 0, took::toString);
+        assertTrue(lost ? took.toSeconds() >= 20 : took.toSeconds() <= 6, took::toString);
     }
 
     @ParameterizedTest
