@@ -352,11 +352,11 @@ public final class NodePresence implements Feature, UnlistedMembers {
             absences.onEvents(changes, loop.snapshot().live(), loop.nanoTime());
             missingCount = missing().size();
             unlistedSince = absentees.unlistedSince();
-            if (loop.snapshot().live() <= Briefings.FANOUT) {
+            if (missingCount > 0 && loop.snapshot().live() <= Briefings.FANOUT) {
                 // The earlier verdicts of a large loss have left the dials to members that have failed since.
-                missing().stream()
+                loop.command(() -> missing().stream()
                         .filter(name -> !dials.containsKey(name))
-                        .forEach(name -> loop.command(() -> dialIfSilent(name)));
+                        .forEach(this::dialIfSilent));
             }
             boolean duringLoss = absences.openLoss(loop.nanoTime()) != null;
             for (Event.MemberEvent change : changes) {
