@@ -72,8 +72,21 @@ class ReplacingSerfTest {
         OwnLineage other = settled(3, process);
         List<Claim> list = List.of(claim(3, address(3), 1, MemberState.ALIVE), claim(2, address(host), process, state));
 
-        assertEquals(merges, one.refuse(list, other.encode(Call.ROUTINE), Call.SEED) == null, "as the caller");
-        assertEquals(merges, one.refuse(list, other.encode(Call.SEED), null) == null, "as the callee");
+        assertEquals(merges, one.refuse(list, other.encode(Call.ROUTINE), Call.ROUTINE) == null, "as the caller");
+        assertEquals(merges, one.refuse(list, other.encode(Call.ROUTINE), null) == null, "as the callee");
+    }
+
+    /** A lineage that cannot be read counts as none, and merges with any. */
+    @ParameterizedTest
+    @CsvSource({"4, 0, false", "2, 3, true"})
+    void stageAndCallThatOnlyTheLastReleaseSendsAreRead(byte stage, byte call, boolean isToASeed) {
+        byte[] bytes = settled(3, 0).encode(Call.ROUTINE).toArray();
+        bytes[0] = stage;
+        bytes[2 + Long.BYTES + Long.BYTES * bytes[1 + Long.BYTES]] = call;
+
+        var refusal = settled(1, 0).refuse(List.of(), Bytes.adopt(bytes), null);
+
+        assertEquals(isToASeed, requireNonNull(refusal).isFinal());
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.join.SeedOutcome;
 import dev.hearsay.node.partition.NodePartitions;
+import dev.hearsay.node.presence.SilentMembers;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.Endpoints;
 import dev.hearsay.node.runtime.NodeLoop;
@@ -184,7 +185,7 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
                     "seeds_not_back",
                     "it has bootstrapped from state files without these seeds, which may have newer data: "
                             + BootstrapRule.some(notBack.stream().map(SeedOutcome::label).toList()),
-                    "start them with their state files, or remove them from the seeds if they are gone for good");
+                    SilentMembers.ifStopped("start it with its state file, or remove it from the seeds"));
         }
     }
 

@@ -26,7 +26,7 @@ public enum SeedAnswer {
     REFUSED_TRANSPORT(
             "the cluster refuses this member's transport", "give both sides the same transport and TLS settings"),
     /** It has sent a refusal, such as for another datacenter. */
-    REFUSED_POLICY("the cluster refuses this member's settings", "correct the side whose settings are wrong"),
+    REFUSED_POLICY("the cluster refuses this member's settings", "correct the side that differs from most members"),
     /** A member of the state file's cluster has answered, but not as one of the changed seeds. */
     REFUSED_MOVE(
             "this member's seeds have changed, and do not lead to the running cluster that its state file is from",

@@ -163,6 +163,6 @@ class FixedScriptsTest {
                 new Mishaps(10, Mishaps.Outage.NONE, 0, 0, 0),
                 List.of()));
 
-        assertEquals(Optional.empty(), result.violation(), result::history);
+        assertEquals(Optional.empty(), result.violation());
     }
 }
