@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.hearsay.hosts.PodNetwork.Pod;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,7 +84,10 @@ class PodsTest {
             // Network plugins announce the new hardware address.
             a.host().run("ip", "neighbour", "flush", "all");
             network.publish(foreign);
-            ProcessOnHost stranger = application(foreign);
+            // The calls of the other cluster would keep it from starting its own.
+            List<String> command = new ArrayList<>(List.of("env", "HEARSAY_BOOTSTRAP=always"));
+            command.addAll(Host.java(PodApplication.class));
+            ProcessOnHost stranger = foreign.start(Manifest.documentedContainer(), command);
             stranger.awaitLog("shared [foreign]");
             stranger.awaitLog("the labels differ");
             ProcessOnHost replacement = application(network.pod("shop", "c", "10.3.0.3"));
