@@ -96,6 +96,55 @@ class LocalHealthTest {
         assertEquals(3, health.score());
     }
 
+    /** Runs inputs of that length, with timers that are late throughout, and returns when the last one ends. */
+    private long work(long fromMillis, long forMillis, long millisPerInput, boolean hasReadPackets) {
+        long at = fromMillis;
+        while (at < fromMillis + forMillis) {
+            at += millisPerInput;
+            health.report(new Load((millisPerInput + 2000) * MS, 0, 0, hasReadPackets), START + at * MS, out);
+        }
+        return at;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true,   250,  9000, true",
+        "true,   250, 11000, false",
+        "true,  1000,  9000, true",
+        "true,  1000, 11000, false",
+        "true,  3999, 15000, false",
+        "true,  4000, 60000, true",
+        "false,  250, 60000, true"
+    })
+    void a_node_whose_inputs_look_like_short_pauses_judges_after_ten_periods_if_it_reads_its_packets(
+            boolean hasReadPackets, long millisPerInput, long forMillis, boolean away) {
+        late(0, 0);
+
+        assertEquals(away, away(work(0, forMillis, millisPerInput, hasReadPackets)));
+    }
+
+    /** The node has needed 300 ms for each input for a minute, and judges. Then comes a gap. */
+    @ParameterizedTest
+    @CsvSource({
+        // The probes of such a node wait longer than this.
+        "3000, 3000, true, false",
+        "4000, 4000, true, true",
+        // Packets are left in the socket.
+        "300, 2000, false, true",
+        // The load has ended, and this is an ordinary pause.
+        "5000, 700, true, true"
+    })
+    void a_slow_node_that_judges_still_heeds_a_real_pause(
+            long gapMillis, long lagMillis, boolean hasReadPackets, boolean away) {
+        late(0, 0);
+        long at = work(0, 60_000, 300, true) + gapMillis;
+
+        health.report(new Load(lagMillis * MS, 0, 0, hasReadPackets), START + at * MS, out);
+
+        assertEquals(away, away(at));
+        assertFalse(away(work(at, 11_000, 300, true)));
+    }
+
     @Test
     void silence_counts_again_one_period_after_a_pause_and_the_score_falls_by_one_each_period() {
         late(0, 700);

@@ -56,11 +56,11 @@ class OverloadTest {
         });
     }
 
-    /** With 100 ms, the timers of the suspects keep each other late. */
+    /** With 100 ms, the timers of the suspects keep each other late. From 250 ms on, each input looks like a pause. */
     @Seeded(value = 2, always = 2037)
     @ParameterizedTest
-    @CsvSource({"50, 50", "60, 100"})
-    void aLostZoneIsDeclaredFailed(int members, int millisPerInput, RandomSeeds seeds) {
+    @CsvSource({"50, 16, 50", "60, 20, 100", "5, 1, 400", "2, 1, 1000"})
+    void aLostZoneIsDeclaredFailed(int members, int lost, int millisPerInput, RandomSeeds seeds) {
         seeds.inParallel(seed -> {
             try (SimulatedClusters sim = SimulatedClusters.of(members)
                     .seed(seed)
@@ -69,7 +69,7 @@ class OverloadTest {
                     .start()) {
                 Verdicts verdicts = new Verdicts(sim);
                 List<Integer> survivors =
-                        IntStream.range(0, members - members / 3).boxed().toList();
+                        IntStream.range(0, members - lost).boxed().toList();
                 survivors.forEach(node -> verdicts.running.add(sim.name(node)));
                 sim.run(ofSeconds(3));
                 IntStream.range(0, members).forEach(node -> sim.simulation().slow(node, ofMillis(millisPerInput)));
