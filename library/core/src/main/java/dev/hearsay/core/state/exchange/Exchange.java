@@ -159,7 +159,7 @@ public final class Exchange {
     public void pollClocks(long now, Outbox out) {
         List<Member> voters = context.time().poll(now);
         if (!voters.isEmpty()) {
-            context.sending().packet(voters, context.summary(0, Stay.UNKNOWN, now), out);
+            context.sending().packet(voters, context.summary(0, false, Stay.UNKNOWN, now), out);
         }
     }
 
@@ -267,7 +267,7 @@ public final class Exchange {
         pace.onBegin(now);
         oldFile.onExchangeBegun();
         counters.count(Counter.STATE_EXCHANGES);
-        context.sending().packet(with.address(), context.summary(begun.number, Stay.UNKNOWN, now), out);
+        context.sending().packet(with.address(), context.summary(begun.number, false, Stay.UNKNOWN, now), out);
         return begun;
     }
 

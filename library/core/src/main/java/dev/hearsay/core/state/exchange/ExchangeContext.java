@@ -28,11 +28,11 @@ public record ExchangeContext(
         PoolTime time,
         TombstoneCollector tombstones,
         Push offers) {
-    /** Returns a summary of this node's state. It is an answer if it says whether this node stays. */
-    StateFrame.Summary summary(int number, StateFrame.Stay stay, long now) {
+    /** Returns a summary of this node's state. */
+    StateFrame.Summary summary(int number, boolean answer, StateFrame.Stay stay, long now) {
         return new StateFrame.Summary(
                 number,
-                stay != StateFrame.Stay.UNKNOWN,
+                answer,
                 state.table().sum(),
                 state.table().size(),
                 tombstones.settled(now),
