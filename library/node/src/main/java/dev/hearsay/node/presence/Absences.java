@@ -47,10 +47,10 @@ final class Absences {
 
     /** @param live how many members are live after the events */
     void onEvents(List<Event.MemberEvent> events, int live, long now) {
-        int before = live
-                + (int) events.stream()
-                        .filter(Event.MemberFailed.class::isInstance)
-                        .count();
+        int before = live;
+        for (Event.MemberEvent event : events) {
+            before += event instanceof Event.MemberFailed ? 1 : 0;
+        }
         for (Event.MemberEvent event : events) {
             Member member = event.member();
             switch (event) {
@@ -153,18 +153,22 @@ final class Absences {
     }
 
     private List<String> names(Predicate<Absence> which) {
-        return byName.keySet().stream()
-                .filter(name -> which.test(byName.get(name)))
-                .toList();
+        // Each event of a mass start asks, and nobody is absent.
+        return byName.isEmpty()
+                ? List.of()
+                : byName.keySet().stream()
+                        .filter(name -> which.test(byName.get(name)))
+                        .toList();
     }
 
     /** Returns the loss that a further silence would belong to, or null. Verdicts come one by one. */
     @Nullable Loss openLoss(long now) {
-        return byName.values().stream()
-                .filter(each -> each.loss() != null && (each.state() == State.SUSPECTED || each.openUntil() - now >= 0))
-                .findFirst()
-                .map(Absence::loss)
-                .orElse(null);
+        for (Absence each : byName.values()) {
+            if (each.loss() != null && (each.state() == State.SUSPECTED || each.openUntil() - now >= 0)) {
+                return each.loss();
+            }
+        }
+        return null;
     }
 
     /** A rollout that kills its members restores the cluster's size between them, so they do not fall silent together. */
@@ -179,9 +183,11 @@ final class Absences {
      */
     Map<String, Integer> inDoubt(boolean nobodyAnswers, long now) {
         Map<Loss, Integer> lost = new LinkedHashMap<>();
-        byName.values().stream()
-                .filter(each -> each.loss() != null)
-                .forEach(each -> lost.merge(each.loss(), 1, Integer::sum));
+        for (Absence each : byName.values()) {
+            if (each.loss() != null) {
+                lost.merge(each.loss(), 1, Integer::sum);
+            }
+        }
         Loss unanswered = nobodyAnswers ? openLoss(now) : null;
         Map<String, Integer> doubted = new TreeMap<>();
         byName.forEach((name, absence) -> {
