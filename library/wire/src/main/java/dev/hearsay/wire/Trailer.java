@@ -74,6 +74,7 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
     private static final int TCP_VERSION = 7;
     private static final int SHUTDOWN_VERSION = 10;
 
+    private static final Capability[] CAPABILITIES = Capability.values();
     private static final Trailer NONE = new Trailer(Collections.emptySet(), 0);
 
     /** Creates the trailer of a member that announces no restart. */
@@ -297,7 +298,7 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
     }
 
     private static void read(Bytes meta, int from, int to, Set<Capability> found) {
-        for (Capability capability : Capability.values()) {
+        for (Capability capability : CAPABILITIES) {
             int at = from + capability.ordinal() / Byte.SIZE;
             if (at < to && (u8(meta, at) & 1 << capability.ordinal() % Byte.SIZE) != 0) {
                 found.add(capability);
