@@ -48,7 +48,12 @@ final class Sample {
      * @param place on the ring, which is the same for all members
      * @param rank in this member's own order, so that many newcomers do not ask the same members
      */
-    private record Candidate(Member member, String address, boolean sharesState, long birth, long place, long rank) {}
+    private record Candidate(Member member, String address, boolean sharesState, long birth, long place, long rank) {
+        /** Incarnations begin at a process's start time, and are compared around a circle. */
+        int bornAfter(Candidate other) {
+            return (int) (birth - other.birth);
+        }
+    }
 
     private final FeatureContext context;
     private Map<String, Candidate> decoded = new HashMap<>();
@@ -148,10 +153,9 @@ final class Sample {
     }
 
     private void draw(List<Candidate> candidates, Candidate self) {
-        // Incarnations begin at a process's start time, and are compared around a circle.
-        Comparator<Candidate> byAge = thenByName(Comparator.comparingInt(each -> (int) (each.birth - self.birth)));
-        Comparator<Candidate> byRank = thenByName(Comparator.comparingLong(Candidate::rank));
-        Comparator<Candidate> byPlace = thenByName(Comparator.comparingLong(Candidate::place));
+        Comparator<Candidate> byAge = (a, b) -> compare(a.bornAfter(self), b.bornAfter(self), a, b);
+        Comparator<Candidate> byRank = (a, b) -> compare(a.rank, b.rank, a, b);
+        Comparator<Candidate> byPlace = (a, b) -> compare(a.place, b.place, a, b);
 
         List<Candidate> oldest = least(MAX_MEMBERS, candidates, byAge);
         older = (int)
@@ -167,14 +171,12 @@ final class Sample {
                         oldest.stream())
                 .flatMap(part -> part)
                 .map(Candidate::member)
-                .filter(member -> taken.add(member.name()))
-                .limit(MAX_MEMBERS)
+                .filter(member -> taken.size() < MAX_MEMBERS && taken.add(member.name()))
                 .toList();
         elders = oldest.stream()
-                .filter(each -> byAge.compare(each, self) < 0)
+                .filter(each -> byAge.compare(each, self) < 0 && taken.contains(each.member.name()))
                 .sorted(Comparator.comparing(each -> answering.contains(each.address)))
                 .map(Candidate::member)
-                .filter(members::contains)
                 .toList();
         neighbor = candidates.stream()
                 .filter(each -> byPlace.compare(each, self) > 0)
@@ -184,21 +186,23 @@ final class Sample {
                 .orElse(null);
     }
 
-    private static Comparator<Candidate> thenByName(Comparator<Candidate> order) {
-        return order.thenComparing(each -> each.member.name());
+    /** Compares two keys, and then the names. A chain of comparators would take most of a draw's time. */
+    private static int compare(long first, long second, Candidate a, Candidate b) {
+        return first == second ? a.member.name().compareTo(b.member.name()) : Long.compare(first, second);
     }
 
     /** Returns the first so many in that order, without sorting the rest. */
     private static List<Candidate> least(int count, List<Candidate> all, Comparator<Candidate> order) {
-        TreeSet<Candidate> kept = new TreeSet<>(order);
+        List<Candidate> kept = new ArrayList<>(count + 1);
         for (Candidate each : all) {
-            if ((kept.size() < count || order.compare(each, kept.last()) < 0)
-                    && kept.add(each)
-                    && kept.size() > count) {
-                kept.pollLast();
+            if (kept.size() < count || order.compare(each, kept.get(count - 1)) < 0) {
+                kept.add(-Collections.binarySearch(kept, each, order) - 1, each);
+                if (kept.size() > count) {
+                    kept.remove(count);
+                }
             }
         }
-        return new ArrayList<>(kept);
+        return kept;
     }
 
     /** Returns them in the order in which to ask: first the seeds that this member has joined. */
