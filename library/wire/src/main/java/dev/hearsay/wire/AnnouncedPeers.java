@@ -11,7 +11,7 @@ public final class AnnouncedPeers implements Peers {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final int REMEMBERED = 256;
 
-    private record Decoded(Bytes meta, Trailer trailer, String datacenter) {}
+    private record Decoded(Bytes meta, Trailer trailer) {}
 
     /**
      * A cache by the hash of the metadata. A node asks for each packet. A race
@@ -40,7 +40,7 @@ public final class AnnouncedPeers implements Peers {
 
     @Override
     public String datacenter(Bytes meta) {
-        return decode(meta).datacenter;
+        return Trailer.datacenter(meta);
     }
 
     @Override
@@ -52,7 +52,7 @@ public final class AnnouncedPeers implements Peers {
         int place = meta.hashCode() & (REMEMBERED - 1);
         Decoded decoded = remembered[place];
         if (decoded == null || !decoded.meta.equals(meta)) {
-            decoded = new Decoded(meta, Trailer.decode(meta), Trailer.datacenter(meta));
+            decoded = new Decoded(meta, Trailer.decode(meta));
             remembered[place] = decoded;
         }
         return decoded;
