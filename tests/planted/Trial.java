@@ -107,21 +107,36 @@ sealed interface Trial {
         }
 
         private Object[] arguments(Method method) throws ReflectiveOperationException {
-            if (method.getParameterCount() == 0) {
-                return new Object[0];
+            Class<?>[] types = method.getParameterTypes();
+            List<String> row = parts().subList(2, parts().size());
+            Object[] arguments = new Object[types.length];
+            for (int i = 0; i < types.length; i++) {
+                arguments[i] = i < row.size() ? value(types[i], row.get(i)) : seedAs(types[i], method);
             }
-            Class<?> type = method.getParameterTypes()[0];
+            return arguments;
+        }
+
+        private static Object value(Class<?> type, String text) throws ReflectiveOperationException {
+            return type.isEnum() ? type.getField(text).get(null) : Integer.valueOf(text);
+        }
+
+        /** Returns the class, the method, and the values of the row. */
+        private List<String> parts() {
+            return List.of(test.split("[#(), ]+"));
+        }
+
+        private Object seedAs(Class<?> type, Method method) throws ReflectiveOperationException {
             if (type == long.class) {
-                return new Object[] {seed};
+                return seed;
             }
             Method randomSeeds = type.getDeclaredMethod("of", Method.class);
             randomSeeds.setAccessible(true);
-            return new Object[] {randomSeeds.invoke(null, method)};
+            return randomSeeds.invoke(null, method);
         }
 
         private Method method(ClassLoader classes) throws ClassNotFoundException {
-            return Stream.of(classes.loadClass(test.split("#")[0]).getDeclaredMethods())
-                    .filter(method -> test.endsWith("#" + method.getName()))
+            return Stream.of(classes.loadClass(parts().get(0)).getDeclaredMethods())
+                    .filter(method -> method.getName().equals(parts().get(1)))
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException("there is no test " + test));
         }

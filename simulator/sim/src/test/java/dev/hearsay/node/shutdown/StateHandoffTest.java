@@ -89,6 +89,22 @@ class StateHandoffTest {
         assertEquals(1500, map(clusters, 0).size());
     }
 
+    /** The leavers lack nothing, so only their answers' packets say that they do not stay. */
+    @Seeded(20)
+    void leavers_with_equal_data_wait_for_the_member_that_stays(long seed) {
+        SimulatedClusters clusters = SimulatedClusters.of(5).seed(seed).start();
+        write(clusters.joinAll(MINUTE).isolate(0), 1, 1);
+        clusters.run(Duration.ofMillis(500));
+        for (int node : List.of(1, 2, 3, 4)) {
+            CompletableFuture<Void> leave = clusters.cluster(node).leave();
+            var _ = leave.thenRun(() -> clusters.after(Duration.ZERO, () -> clusters.crash(node)));
+        }
+
+        clusters.run(Duration.ofSeconds(3)).heal().run(MINUTE);
+
+        assertEquals(1, map(clusters, 0).size());
+    }
+
     @Seeded(20)
     void a_leave_finds_the_one_member_that_answers(long seed) {
         SimulatedClusters clusters = SimulatedClusters.of(8).seed(seed).start();
