@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.core.Config;
+import dev.hearsay.seeds.OneSeed;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,9 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** What strangers send is counted and harmless. */
-class GarbageTest {
-    private static final long SEED = 20261121;
-
+class GarbageTest implements OneSeed {
     private final Nodes nodes = new Nodes();
 
     @AfterEach
@@ -33,7 +32,7 @@ class GarbageTest {
     @Test
     void garbage_packets_are_counted_by_reason_and_harm_nobody() throws Exception {
         List<Cluster> pair = nodes.cluster("udp-", 2);
-        Random random = new Random(SEED);
+        Random random = new Random(seed());
         try (DatagramSocket socket = new DatagramSocket()) {
             for (int i = 0; i < 500; i++) {
                 byte[] bytes = new byte[random.nextInt(200)];

@@ -8,6 +8,7 @@ import dev.hearsay.core.Address;
 import dev.hearsay.net.transport.BoundSocket;
 import dev.hearsay.net.transport.PacketSocket;
 import dev.hearsay.node.runtime.Endpoints;
+import dev.hearsay.seeds.OneSeed;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A socket that sends to itself. The build runs this on each transport, and on Netty 4.1. */
-class PacketSocketTest implements PacketSocket.Listener {
+class PacketSocketTest implements PacketSocket.Listener, OneSeed {
     private static final byte[] POISON = {-1};
 
     private final EventLoopGroup loops = HearsayRuntime.TRANSPORT.loops(1, new DefaultThreadFactory("test", true));
@@ -52,7 +53,7 @@ class PacketSocketTest implements PacketSocket.Listener {
 
     @Test
     void packets_of_any_size_arrive_whole_and_in_order_also_beyond_one_batch() throws Exception {
-        Random random = new Random(1);
+        Random random = new Random(seed());
         byte[][] packets = new byte[PacketSocket.READ_BATCH + 6][];
         for (int i = 0; i < packets.length; i++) {
             packets[i] = new byte[i == 3 ? 9_000 : 2 + random.nextInt(100)];

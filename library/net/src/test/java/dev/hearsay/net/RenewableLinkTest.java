@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.node.link.Connection;
+import dev.hearsay.seeds.Seeded;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,8 +17,6 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class RenewableLinkTest {
     private final List<End> ends = new ArrayList<>();
@@ -138,8 +137,7 @@ class RenewableLinkTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @Seeded(3)
     void chunksArriveOnceAndInOrderHoweverRenewalsInterleave(long seed) {
         Random random = new Random(seed);
         for (int i = 0; i < 10_000; i++) {

@@ -12,6 +12,7 @@ import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.Topic;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
+import dev.hearsay.seeds.OneSeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
 @Tag("slow")
-class TopicSocketsTest {
+class TopicSocketsTest implements OneSeed {
     private static final int MESSAGES = 12;
 
     private static Cluster start(String name) {
@@ -61,7 +62,7 @@ class TopicSocketsTest {
             BlockingQueue<TopicMessage<byte[]>> received = new LinkedBlockingQueue<>();
             b.topic("files").subscribe(received::add);
             b.join(List.of("127.0.0.1:" + a.self().address().getPort())).get();
-            Random random = new Random(1);
+            Random random = new Random(seed());
             for (int burst = 0; burst < 10; burst++) {
                 List<byte[]> sent = new ArrayList<>();
                 for (int i = 0; i < 30; i++) {

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.coordinate.Coordinate;
 import dev.hearsay.core.coordinate.FixedPoint;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -25,11 +27,11 @@ class CompactAckTest {
                 HexFormat.of().formatHex(codec.encode(new Message.Ack(7, place, true, -2))));
     }
 
-    @Test
-    void aRoundedCoordinateIsCloseAndArrivesUnchanged() throws WireException {
-        for (int seed = 0; seed < 1_000; seed++) {
+    @Seeded(1_000)
+    void aRoundedCoordinateIsCloseAndArrivesUnchanged(RandomSeeds seeds) throws WireException {
+        for (long seed : seeds) {
             Random random = new Random(seed);
-            double scale = Math.pow(10, 2 - seed % 9);
+            double scale = Math.pow(10, 2 - Math.floorMod(seed, 9));
             Coordinate exact = Coordinate.of(
                     random.doubles(8, -scale, scale).toArray(),
                     random.nextDouble(1.5),
@@ -39,7 +41,8 @@ class CompactAckTest {
             for (int i = 0; i < Coordinate.DIMENSIONS; i++) {
                 assertEquals(exact.at(i), rounded.at(i), scale / 32_000, "seed " + seed);
             }
-            Message ack = new Message.Ack(seed, seed % 5 == 0 ? null : rounded, true, seed % 2 * random.nextLong());
+            Message ack =
+                    new Message.Ack((int) seed, seed % 5 == 0 ? null : rounded, true, seed % 2 * random.nextLong());
             byte[] packet = codec.encode(ack);
             assertEquals(new MemberlistSizes().packet(ack), packet.length, "seed " + seed);
             assertEquals(ack, codec.decode(packet, 0, packet.length), "seed " + seed);

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -53,10 +55,10 @@ class LinkCodecTest {
                 assertThrows(WireException.class, () -> feed(codec, record)).reason());
     }
 
-    @Test
-    void chunksSurviveAnyCutsWhileEncryptionIsTurnedOnAndOff() throws WireException {
+    @Seeded(100)
+    void chunksSurviveAnyCutsWhileEncryptionIsTurnedOnAndOff(RandomSeeds seeds) throws WireException {
         receiving = KEYED.toBuilder().verifyIncoming(false).build();
-        for (int seed = 0; seed < 100; seed++) {
+        for (long seed : seeds) {
             Random random = new Random(seed);
             List<ByteBuffer> sent = new ArrayList<>();
             ByteBuffer stream = ByteBuffer.allocate(1 << 20);

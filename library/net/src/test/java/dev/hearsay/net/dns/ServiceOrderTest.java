@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.net.dns.DnsLookup.Service;
+import dev.hearsay.seeds.OneSeed;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,12 +13,12 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** RFC 2782: lower priorities first, and of equals each as often as its weight says. */
-class ServiceOrderTest {
+class ServiceOrderTest implements OneSeed {
     private static final int TIMES = 20_000;
 
     /** How often each name was at that place, in percent. */
-    private static Map<String, Long> percent(int place, Service... services) {
-        Random random = new Random(7);
+    private Map<String, Long> percent(int place, Service... services) {
+        Random random = new Random(seed());
         Map<String, Long> count = new HashMap<>();
         for (int time = 0; time < TIMES; time++) {
             List<Service> order = DnsLookup.inOrder(List.of(services), random);

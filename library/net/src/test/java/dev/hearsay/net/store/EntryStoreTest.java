@@ -11,6 +11,7 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.net.store.EntryStore.Kept;
 import dev.hearsay.net.store.EntryStore.Marks;
+import dev.hearsay.seeds.Seeded;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -128,12 +129,11 @@ class EntryStoreTest {
         assertTrue(recovered > 0, "a longer rest has something");
     }
 
-    @Test
-    void flipped_bytes_cost_what_they_hit_and_are_counted() throws IOException {
+    @Seeded
+    void flipped_bytes_cost_what_they_hit_and_are_counted(long seed) throws IOException {
         Path whole = written("f.store", 2000);
         byte[] bytes = Files.readAllBytes(whole);
         int used = withoutUnusedSpace(whole).length;
-        long seed = 1;
         Random random = new Random(seed);
         int least = 2000;
         for (int round = 0; round < 30; round++) {

@@ -11,6 +11,7 @@ import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.net.store.EntryStore.Kept;
 import dev.hearsay.net.store.EntryStore.Marks;
+import dev.hearsay.seeds.OneSeed;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -22,12 +23,12 @@ import org.junit.jupiter.api.Test;
 
 /** Damage, space and disk errors, on a disk in memory. */
 @Tag("slow")
-class LogStoreTest {
+class LogStoreTest implements OneSeed {
     private static final int KEYS = 500;
     private static final int STEP = 1024;
     private static final long LIVE_BYTES = (long) KEYS * LogRecords.recordBytes(entry(0, 1));
 
-    private final Random random = new Random(1);
+    private final Random random = new Random(seed());
     private final ForgetfulDisk disk = new ForgetfulDisk(new byte[0]);
     private final Map<EntryId, Entry> written = new HashMap<>();
 

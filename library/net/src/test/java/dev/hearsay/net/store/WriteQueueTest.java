@@ -16,6 +16,7 @@ import dev.hearsay.core.state.StateKind;
 import dev.hearsay.net.store.VirtualWriter.Disk;
 import dev.hearsay.net.store.WriteQueue.State;
 import dev.hearsay.net.store.WriteQueue.Waiter;
+import dev.hearsay.seeds.Seeded;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class WriteQueueTest {
     /** How long a write takes on a disk that is not slow. */
@@ -49,13 +49,8 @@ class WriteQueueTest {
         @Nullable IOException failure;
     }
 
-    static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("hearsay.storeSeeds", 50));
-    }
-
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
-    void answersAreTrueAndTheFileCatchesUp(int seed) {
+    @Seeded(50)
+    void answersAreTrueAndTheFileCatchesUp(long seed) {
         Random random = new Random(seed);
         for (int phase = 0; phase < 10; phase++) {
             for (int i = 0; i < 100; i++) {

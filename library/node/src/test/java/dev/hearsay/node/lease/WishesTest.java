@@ -11,6 +11,7 @@ import dev.hearsay.node.lease.LeaseMessage.Answer;
 import dev.hearsay.node.lease.LeaseMessage.Ask;
 import dev.hearsay.node.lease.LeaseMessage.Verdict;
 import dev.hearsay.node.lease.LeaseMessage.Want;
+import dev.hearsay.seeds.OneSeed;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,10 +19,10 @@ import java.util.PriorityQueue;
 import org.junit.jupiter.api.Test;
 
 /** The claimant of member a, beside a member b that waits and then does nothing. */
-class WishesTest implements LeaseOutbox, Claimant.MemberDetails {
+class WishesTest implements LeaseOutbox, Claimant.MemberDetails, OneSeed {
     private static final List<String> NAMES = List.of("job");
 
-    private final Claimant claimant = new Claimant("a", new ClaimTable(), this, new Prng(1));
+    private final Claimant claimant = new Claimant("a", new ClaimTable(), this, new Prng(seed()));
     private final PriorityQueue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::at));
     private final List<LeaseMessage> sent = new ArrayList<>();
     private Time now = new Time(0, 1_000_000);

@@ -8,12 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.seeds.OneSeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class CallQueueTest {
+class CallQueueTest implements OneSeed {
     private static final int MAX_LOADS = 2;
 
     private final CallQueue queue = new CallQueue(MAX_LOADS);
@@ -70,7 +71,7 @@ class CallQueueTest {
 
     @Test
     void callsOfAPartitionRunOnceInOrderAndLoadsStayBounded() {
-        Random random = new Random(1);
+        Random random = new Random(seed());
         List<Call> running = new ArrayList<>();
         for (int step = 0; step < 20_000; step++) {
             int partition = random.nextInt(8);

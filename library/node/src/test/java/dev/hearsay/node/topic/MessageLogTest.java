@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.HeapBudget;
+import dev.hearsay.seeds.OneSeed;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** A batch can arrive, be read and be confirmed in parts. */
-class MessageLogTest {
+class MessageLogTest implements OneSeed {
     private static final Batch THREE = Batch.of(List.of(new byte[] {1}, new byte[] {2}, new byte[] {3}));
 
     private final MessageLog log = new MessageLog(new Retention(
@@ -36,7 +37,7 @@ class MessageLogTest {
 
     @Test
     void eachMessageIsFoundWhileBatchesComeAndGo() {
-        Random random = new Random(1);
+        Random random = new Random(seed());
         long start = 1L << 40;
         List<Batch> byMessage = new ArrayList<>();
         log.restartAt(start, 0);

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -61,9 +63,9 @@ class BinaryReaderTest {
         }
     }
 
-    @Test
-    void damagedBytesCauseNoOtherFailure() {
-        for (int seed = 0; seed < 5_000; seed++) {
+    @Seeded(5_000)
+    void damagedBytesCauseNoOtherFailure(RandomSeeds seeds) {
+        for (long seed : seeds) {
             Random random = new Random(seed);
             byte[] bytes = sample();
             random.ints(2, 0, bytes.length).forEach(at -> bytes[at] = (byte) random.nextInt());

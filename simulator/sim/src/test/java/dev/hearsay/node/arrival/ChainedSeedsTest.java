@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.node.arrival.Deployment.Outcome;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Members with different seeds, which lead to the first member only through each other. */
-class ChainedSeedsTest {
+class ChainedSeedsTest implements OneSeed {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             n0 n0 n1 n2                         |  4 | false
@@ -33,7 +34,7 @@ class ChainedSeedsTest {
             """)
     void membersThatStartLastFirstFormOneCluster(String seeds, int secondsApart, boolean machinesAreOff) {
         String[] seedsOf = seeds.split(" ", -1);
-        Deployment deployment = new Deployment(SimulatedClusters.of(seedsOf.length), Bootstrap.AUTO);
+        Deployment deployment = new Deployment(SimulatedClusters.of(seedsOf.length).seed(seed()), Bootstrap.AUTO);
         if (machinesAreOff) {
             IntStream.range(0, seedsOf.length)
                     .forEach(machine -> deployment.start(machine, "nowhere").powerOff(machine));
@@ -60,7 +61,7 @@ class ChainedSeedsTest {
             n1       | n2,n3
             """)
     void aChainThatIsCutOffFromItsClusterWaits(String seeds, String seedsOfNext) {
-        Deployment deployment = new Deployment(SimulatedClusters.of(4), Bootstrap.AUTO).form(2, "n0");
+        Deployment deployment = new Deployment(SimulatedClusters.of(4).seed(seed()), Bootstrap.AUTO).form(2, "n0");
 
         deployment.isolate(2, 3).start(2, seeds).start(3, seedsOfNext);
 
@@ -82,7 +83,7 @@ class ChainedSeedsTest {
             n0,n1    | 2 | WAITS
             """)
     void aClientThatLacksItsMajorityTakesOneAnswerAway(String seeds, int running, Outcome outcome) {
-        Deployment deployment = new Deployment(SimulatedClusters.of(4), Bootstrap.AUTO);
+        Deployment deployment = new Deployment(SimulatedClusters.of(4).seed(seed()), Bootstrap.AUTO);
 
         deployment.start(3, "n0,nowhere,elsewhere").after(20).start(0, seeds).after(20);
         IntStream.range(1, running).forEach(machine -> deployment.start(machine, seeds));
@@ -93,7 +94,7 @@ class ChainedSeedsTest {
 
     @Test
     void aJobThatLacksItsMajorityHoldsNobodyUp() {
-        Deployment deployment = new Deployment(SimulatedClusters.of(4), Bootstrap.AUTO);
+        Deployment deployment = new Deployment(SimulatedClusters.of(4).seed(seed()), Bootstrap.AUTO);
         deployment.start(3, "n0,n2").clusters.cluster(3).lifecycle().bootstrap(Bootstrap.NEVER);
 
         deployment.after(20).start(0, "n0,n1,n2").after(20).start(1, "n0,n1,n2");
@@ -103,7 +104,7 @@ class ChainedSeedsTest {
 
     @Test
     void aSeedWithWrongSeedsDoesNotHoldUpTheOtherSeeds() {
-        Deployment deployment = new Deployment(SimulatedClusters.of(4), Bootstrap.AUTO);
+        Deployment deployment = new Deployment(SimulatedClusters.of(4).seed(seed()), Bootstrap.AUTO);
 
         deployment.start(0, "nowhere").after(20);
         IntStream.range(1, 4).forEach(machine -> deployment.start(machine, "n0,n1,n2"));

@@ -11,6 +11,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.Seeds;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,14 +26,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member of a large cluster joins few addresses, and misses no other members by that. */
 @Tag("slow")
-class LargeClusterJoinTest {
+class LargeClusterJoinTest implements OneSeed {
     private static List<Integer> machines(int from, int to) {
         return IntStream.range(from, to).boxed().toList();
     }
 
     /** Starts a cluster of the first machines, and leaves the others stopped. */
-    private static SimulatedClusters cluster(int members, int machines, boolean tcp) {
-        SimulatedClusters sim = SimulatedClusters.of(machines).bootstrapWaits().start();
+    private SimulatedClusters cluster(int members, int machines, boolean tcp) {
+        SimulatedClusters sim = SimulatedClusters.of(machines).seed(seed()).bootstrapWaits().start();
         if (tcp) {
             sim.simulation().tcp().enable(false);
         }
@@ -139,6 +140,7 @@ class LargeClusterJoinTest {
     @Test
     void a_new_seed_becomes_known_without_whole_lists() {
         try (SimulatedClusters sim = SimulatedClusters.of(66)
+                .seed(seed())
                 .tags(_ -> Map.of("labels", "x".repeat(380)))
                 .countStreams()
                 .start()) {

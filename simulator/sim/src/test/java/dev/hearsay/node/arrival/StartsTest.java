@@ -10,6 +10,7 @@ import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.node.arrival.Deployment.Outcome;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the usual deployments see with the default settings. See {@link Deployment} for the names in DNS. */
-class StartsTest {
+class StartsTest implements OneSeed {
     /**
      * Members start one at a time, a minute apart. "Needs" is how many run when the first is ready. After the power cut,
      * member 0 boots first, with or without its state file.
@@ -41,7 +42,7 @@ class StartsTest {
     void firstStartRestartAndPowerCut(
             String name, int members, String seeds, int firstNeeds, boolean keepsFile, int laterNeeds, Outcome then) {
         Deployment deployment = new Deployment(
-                SimulatedClusters.of(members).durable(machine -> machine > 0 || keepsFile),
+                SimulatedClusters.of(members).seed(seed()).durable(machine -> machine > 0 || keepsFile),
                 Bootstrap.AUTO,
                 name.equals("laptop"));
         String list = seeds == null ? "" : seeds;
@@ -78,7 +79,7 @@ class StartsTest {
             pair                         | n0,n1       | 1 of 2 have. It waits for n1           | remove it from the seeds
             """)
     void waitingMemberSaysForWhomAndWhatEndsTheWait(String name, String seeds, String whom, String remedy) {
-        Deployment deployment = new Deployment(SimulatedClusters.of(3), Bootstrap.AUTO);
+        Deployment deployment = new Deployment(SimulatedClusters.of(3).seed(seed()), Bootstrap.AUTO);
         assertEquals(WAITS, deployment.start(0, seeds).after(600).outcome());
         Cluster member = deployment.clusters.cluster(0);
         String reason = member.lifecycle().reason();
@@ -91,7 +92,7 @@ class StartsTest {
 
     @Test
     void majorityWaitsWhileASeedCannotBeLookedUp() {
-        SimulatedClusters clusters = SimulatedClusters.of(3).bootstrapWaits().start();
+        SimulatedClusters clusters = SimulatedClusters.of(3).seed(seed()).bootstrapWaits().start();
         for (int machine = 0; machine < 2; machine++) {
             clusters.failLookups(machine, true);
             clusters.cluster(machine).seeds(Seeds.of(clusters.address(0), clusters.address(1), "n2"));
@@ -103,7 +104,7 @@ class StartsTest {
     @Test
     void singleJoinCountsItsAddressesUnlessItFails() {
         SimulatedClusters clusters =
-                SimulatedClusters.of(4).bootstrapWaits().start().crash(2).crash(3);
+                SimulatedClusters.of(4).seed(seed()).bootstrapWaits().start().crash(2).crash(3);
         var _ = clusters.cluster(0).join("n0", "n2", "n3");
         var _ = clusters.cluster(1).join("n2", "n3");
         clusters.run(Duration.ofMinutes(10));

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.GracefulLeave;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.cluster.Operator;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -19,9 +20,9 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class SlowCallbacksTest {
+class SlowCallbacksTest implements OneSeed {
     private final SimulatedClusters clusters =
-            SimulatedClusters.of(3).together().voters(0, 1, 2).callbackThreads().start();
+            SimulatedClusters.of(3).seed(seed()).together().voters(0, 1, 2).callbackThreads().start();
     private final List<Long> seconds = new ArrayList<>();
 
     @AfterEach
@@ -118,7 +119,7 @@ class SlowCallbacksTest {
     @Test
     void sleepIsRefusedOutsideACallbackThread() {
         assertThrows(IllegalStateException.class, this::work);
-        SimulatedClusters plain = SimulatedClusters.of(1).start();
+        SimulatedClusters plain = SimulatedClusters.of(1).seed(seed()).start();
         plain.scheduler(0).execute(() -> plain.sleep(ofSeconds(1)));
         var failure = assertThrows(InvariantViolation.class, () -> plain.run(ofSeconds(1)));
         assertTrue(failure.getMessage().contains("set callbackThreads()"), failure::getMessage);
@@ -126,7 +127,7 @@ class SlowCallbacksTest {
 
     @Test
     void refusedSleepFailsTheRunAlthoughAFutureSwallowsIt() {
-        SimulatedClusters plain = SimulatedClusters.of(1).start();
+        SimulatedClusters plain = SimulatedClusters.of(1).seed(seed()).start();
         var _ = plain.cluster(0).event("a", new byte[0]).whenComplete((sent, failure) -> plain.sleep(ofSeconds(1)));
         assertThrows(InvariantViolation.class, () -> plain.run(ofSeconds(1)));
     }

@@ -9,6 +9,7 @@ import dev.hearsay.api.PoolReport;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Prefer;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
 import java.time.Duration;
@@ -19,10 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class DoctorTest {
+class DoctorTest implements OneSeed {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    private final SimulatedClustersBuilder three = SimulatedClusters.of(3).together();
+    private final SimulatedClustersBuilder three = SimulatedClusters.of(3).seed(seed()).together();
 
     private static PoolReport examine(SimulatedClusters pool) {
         return pool.run(MINUTE).await(pool.cluster(1).conditions().examinePool(), MINUTE);
@@ -81,7 +82,7 @@ class DoctorTest {
 
     @Test
     void failedMemberIsAProblemUntilItIsRemoved() {
-        SimulatedClusters pool = SimulatedClusters.of(4).start();
+        SimulatedClusters pool = SimulatedClusters.of(4).seed(seed()).start();
         pool.await(pool.cluster(1).join(pool.address(0), pool.address(2)), MINUTE);
         assertEquals(
                 "n2", examine(pool.run(MINUTE).crash(2)).unanswered().get(0).member());

@@ -16,12 +16,13 @@ import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.Services;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Conditions that must outlast what has shown their cause. */
-class LastingConditionsTest {
+class LastingConditionsTest implements OneSeed {
     private static List<String> conditions(SimulatedClusters pool, int member) {
         return pool.cluster(member).conditions().current().stream()
                 .map(Condition::name)
@@ -31,6 +32,7 @@ class LastingConditionsTest {
     @Test
     void keysFromAnOldStateFileAreReportedUntilTheDoctorHasShownThem() {
         try (SimulatedClusters pool = SimulatedClusters.of(3)
+                .seed(seed())
                 .config(Config.lan().toBuilder().reapFailedAfter(ofSeconds(60)).build())
                 .state(StateConfig.DEFAULTS.with(
                         state -> state.graceNanos = ofSeconds(60).toNanos()))
@@ -60,6 +62,7 @@ class LastingConditionsTest {
     @Test
     void aStatusThatDoesNotFitIsReportedUntilThereIsRoom() {
         try (SimulatedClusters pool = SimulatedClusters.of(1)
+                .seed(seed())
                 .state(StateConfig.DEFAULTS.with(state -> state.maxBytes = 200_000))
                 .start()) {
             Services services = pool.cluster(0).services();
@@ -85,7 +88,7 @@ class LastingConditionsTest {
 
     @Test
     void aWrongClockStaysReportedWhileNoOtherCanBeCompared() {
-        try (SimulatedClusters pool = SimulatedClusters.of(3).together().start()) {
+        try (SimulatedClusters pool = SimulatedClusters.of(3).seed(seed()).together().start()) {
             pool.await(pool.cluster(1).state().map("m", Codec.TEXT).put("k", "v"), ofSeconds(1));
             pool.setClock(0, ofHours(-3)).await(() -> conditions(pool, 0).contains("clock_off"), ofMinutes(2));
 

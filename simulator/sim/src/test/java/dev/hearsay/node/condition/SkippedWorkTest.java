@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Condition;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Work that the application skips, and that no caller hears of, raises a condition. */
-class SkippedWorkTest {
+class SkippedWorkTest implements OneSeed {
     private static final Duration MOMENT = Duration.ofSeconds(5);
 
     /** Writes any text, but reads only numbers. */
@@ -34,7 +35,7 @@ class SkippedWorkTest {
     };
 
     private final SimulatedClusters clusters =
-            SimulatedClusters.of(2).together().start();
+            SimulatedClusters.of(2).seed(seed()).together().start();
     private final Cluster member = clusters.cluster(0);
     private final Cluster other = clusters.cluster(1);
 

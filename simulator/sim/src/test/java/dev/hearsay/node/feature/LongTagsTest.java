@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.wire.Trailer;
 import java.time.Duration;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The longest tags that a member accepts switch nothing off. */
-class LongTagsTest {
+class LongTagsTest implements OneSeed {
     private static final Duration BOUND = ofSeconds(60);
     private static final int COUNT = 6;
 
@@ -38,8 +39,9 @@ class LongTagsTest {
     void nonVoterWithTheLongestTagsAnnouncesEverything() {
         assertThrows(
                 IllegalArgumentException.class,
-                () -> SimulatedClusters.of(2).voters(0).tags(node -> tags(474)).start());
+                () -> SimulatedClusters.of(2).seed(seed()).voters(0).tags(node -> tags(474)).start());
         try (var pool = SimulatedClusters.of(2)
+                .seed(seed())
                 .voters(0)
                 .tags(node -> tags(473))
                 .together()
@@ -70,7 +72,7 @@ class LongTagsTest {
     })
     void partitionsKeepTheirData(int maps, boolean amongHolders, boolean tagsFirst, String end) {
         int bytes = longestTags(maps, amongHolders);
-        try (var pool = SimulatedClusters.of(2).together().start()) {
+        try (var pool = SimulatedClusters.of(2).seed(seed()).together().start()) {
             Cluster member = pool.cluster(0);
             if (tagsFirst) {
                 pool.await(member.tags(tags(bytes)), BOUND);
@@ -101,7 +103,7 @@ class LongTagsTest {
     @CsvSource({"true", "false"})
     void mapThatHasNoRoomIsRefused(boolean amongHolders) {
         int bytes = longestTags(1, amongHolders) + 1;
-        try (var pool = SimulatedClusters.of(1).tags(node -> tags(bytes)).start()) {
+        try (var pool = SimulatedClusters.of(1).seed(seed()).tags(node -> tags(bytes)).start()) {
             String message = assertThrows(IllegalStateException.class, () -> open(pool, 0, 1, amongHolders))
                     .getMessage();
             assertTrue(message.contains("'shopping-10'") && message.contains("shorten them by 1."), message);
@@ -110,7 +112,7 @@ class LongTagsTest {
 
     @Test
     void closedMapAmongHoldersGivesItsRoomBack() {
-        try (var pool = SimulatedClusters.of(1).start()) {
+        try (var pool = SimulatedClusters.of(1).seed(seed()).start()) {
             Partitions map = open(pool, 0, 1, true).get(0);
             pool.run(ofSeconds(5));
             map.close();
@@ -121,7 +123,7 @@ class LongTagsTest {
 
     /** Finds the longest tags that a member with these maps accepts. */
     private int longestTags(int maps, boolean amongHolders) {
-        try (var pool = SimulatedClusters.of(1).start()) {
+        try (var pool = SimulatedClusters.of(1).seed(seed()).start()) {
             open(pool, 0, maps, amongHolders);
             for (int bytes = 487; ; bytes--) {
                 var change = pool.cluster(0).tags(tags(bytes));

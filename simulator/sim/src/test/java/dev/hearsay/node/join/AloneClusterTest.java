@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.core.Reach;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,11 +13,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Programs hear that their node is alone, and that it has found the others again. */
-class AloneClusterTest {
+class AloneClusterTest implements OneSeed {
     @Test
     @SuppressWarnings("ReferenceEquality")
     void who_is_cut_off_hears_it_within_ten_seconds_and_nobody_else_does() {
-        SimulatedClusters clusters = SimulatedClusters.of(12).together().start();
+        SimulatedClusters clusters = SimulatedClusters.of(12).seed(seed()).together().start();
         clusters.run(Duration.ofSeconds(20));
         Cluster lonely = clusters.cluster(3);
         List<Reach> heard = new ArrayList<>();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.List;
@@ -14,8 +15,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class PoolSplitTest {
-    private final SimulatedClusters pool = SimulatedClusters.of(3).start();
+class PoolSplitTest implements OneSeed {
+    private final SimulatedClusters pool = SimulatedClusters.of(3).seed(seed()).start();
     private final Map<String, String> renewed = new TreeMap<>();
 
     @BeforeEach

@@ -8,6 +8,7 @@ import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.core.Config;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,16 +16,16 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Seeds that are asked until they have done their job, over hours. */
-class SeedsThatStayTest {
+class SeedsThatStayTest implements OneSeed {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private static final Config FORGETFUL =
             Config.lan().toBuilder().reapFailedAfter(Duration.ofMinutes(5)).build();
 
     /** Two halves that have given each other up, and then forgotten. */
-    private static SimulatedClusters halves(boolean seeds) {
+    private SimulatedClusters halves(boolean seeds) {
         SimulatedClusters clusters =
-                SimulatedClusters.of(4).config(FORGETFUL).start().joinAll(MINUTE);
+                SimulatedClusters.of(4).seed(seed()).config(FORGETFUL).start().joinAll(MINUTE);
         if (seeds) {
             clusters.clusters().forEach(cluster -> cluster.seeds(Seeds.of(clusters.address(0), clusters.address(3))));
         }
@@ -51,7 +52,7 @@ class SeedsThatStayTest {
 
     @Test
     void a_node_asks_each_five_seconds_while_it_is_alone_and_each_minute_in_company() {
-        SimulatedClusters clusters = SimulatedClusters.of(3).start();
+        SimulatedClusters clusters = SimulatedClusters.of(3).seed(seed()).start();
         List<Duration> asked = new ArrayList<>();
         Cluster node = clusters.cluster(0);
         clusters.crash(1).crash(2);
@@ -74,7 +75,7 @@ class SeedsThatStayTest {
 
     @Test
     void who_is_left_alone_does_not_wait_a_minute() {
-        SimulatedClusters clusters = SimulatedClusters.of(3).start();
+        SimulatedClusters clusters = SimulatedClusters.of(3).seed(seed()).start();
         clusters.crash(2);
         Cluster node = clusters.cluster(0);
         node.seeds(Seeds.of(clusters.address(1), clusters.address(2)));
@@ -89,7 +90,7 @@ class SeedsThatStayTest {
 
     @Test
     void live_members_are_not_asked_again() {
-        SimulatedClusters clusters = SimulatedClusters.of(3).start().joinAll(MINUTE);
+        SimulatedClusters clusters = SimulatedClusters.of(3).seed(seed()).start().joinAll(MINUTE);
         List<JoinResult> asked = new ArrayList<>();
         clusters.cluster(0)
                 .seeds(new Seeds(
@@ -102,7 +103,7 @@ class SeedsThatStayTest {
 
     @Test
     void who_has_left_looks_for_nobody() {
-        SimulatedClusters clusters = SimulatedClusters.of(3).start();
+        SimulatedClusters clusters = SimulatedClusters.of(3).seed(seed()).start();
         List<Duration> asked = new ArrayList<>();
         Cluster node = clusters.cluster(0);
         node.seeds(
@@ -118,7 +119,7 @@ class SeedsThatStayTest {
 
     @Test
     void many_seeds_that_are_gone_do_not_keep_one_that_answers_waiting_and_most_of_the_live_ones_are_not_asked() {
-        SimulatedClusters clusters = SimulatedClusters.of(40).start();
+        SimulatedClusters clusters = SimulatedClusters.of(40).seed(seed()).start();
         List<String> addresses = new ArrayList<>();
         for (int i = 1; i < 40; i++) {
             addresses.add(clusters.address(i));

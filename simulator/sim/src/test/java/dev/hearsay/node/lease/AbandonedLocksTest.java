@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.lease.Grant;
 import dev.hearsay.api.lease.LeaseException;
 import dev.hearsay.api.lease.Leases;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +21,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A caller learns that it has lost a lock, and gets none that it no longer waits for. */
-class AbandonedLocksTest {
+class AbandonedLocksTest implements OneSeed {
     private final SimulatedClusters clusters =
-            SimulatedClusters.of(4).together().voters(0, 1, 2).start().run(ofSeconds(6));
+            SimulatedClusters.of(4).seed(seed()).together().voters(0, 1, 2).start().run(ofSeconds(6));
 
     @AfterEach
     void close() {

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster.Subscription;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.Operator;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@code every} and {@code lead} without voters. */
-class ClaimJobsTest {
+class ClaimJobsTest implements OneSeed {
     private static final Duration PERIOD = ofSeconds(5);
 
     private final List<Duration> runs = new ArrayList<>();
@@ -52,7 +53,7 @@ class ClaimJobsTest {
     @ParameterizedTest
     @EnumSource(names = {"TERM", "KILL"})
     void aJobRunsOncePerPeriodThroughDeploysAndAScaleDownToOne(Stop stop) {
-        clusters = SimulatedClusters.of(6).together().start();
+        clusters = SimulatedClusters.of(6).seed(seed()).together().start();
         Operator operator = new Operator(clusters, this::schedule).scaleTo(3, Stop.TERM);
         IntStream.range(0, 3).forEach(this::schedule);
         for (int deploy = 0; deploy < 20; deploy++) {
@@ -65,7 +66,7 @@ class ClaimJobsTest {
 
     @Test
     void aJobNeedsNoMajorityEvenIfThereAreVoters() {
-        clusters = SimulatedClusters.of(3).voters(0, 1, 2).together().start();
+        clusters = SimulatedClusters.of(3).seed(seed()).voters(0, 1, 2).together().start();
         IntStream.range(0, 3).forEach(this::schedule);
         new Operator(clusters, this::schedule).scaleTo(1, Stop.TERM);
         clusters.run(ofMinutes(1));
@@ -74,7 +75,7 @@ class ClaimJobsTest {
 
     @Test
     void eachSideOfASplitHasALeaderAndOneRemains() {
-        clusters = SimulatedClusters.of(3).together().callbackThreads().start();
+        clusters = SimulatedClusters.of(3).seed(seed()).together().callbackThreads().start();
         for (Integer node : List.of(0, 1, 2)) {
             clusters.cluster(node).leases().withClaims().lead("billing", claim -> {
                 leaders.add(node);
@@ -97,7 +98,7 @@ class ClaimJobsTest {
 
     @Test
     void aJobThatWaitsForAnUnreachableMemberNamesThatMember() {
-        clusters = LinkAccess.withoutTunnels(SimulatedClusters.of(3), node -> node == 1)
+        clusters = LinkAccess.withoutTunnels(SimulatedClusters.of(3).seed(seed()), node -> node == 1)
                 .together()
                 .start()
                 .cutLink(0, 2);
@@ -113,7 +114,7 @@ class ClaimJobsTest {
 
     @Test
     void theErrorForMissingVotersNamesBothWaysOut() {
-        clusters = SimulatedClusters.of(1).together().start();
+        clusters = SimulatedClusters.of(1).seed(seed()).together().start();
         var leases = clusters.cluster(0).leases();
         String message = assertThrows(IllegalStateException.class, () -> leases.every("report", PERIOD, lease -> {}))
                 .getMessage();
@@ -122,7 +123,7 @@ class ClaimJobsTest {
 
     @Test
     void onlyARunThatReturnsMovesTheTimeOfTheLastSuccess() {
-        clusters = SimulatedClusters.of(1).together().start();
+        clusters = SimulatedClusters.of(1).seed(seed()).together().start();
         var cluster = clusters.cluster(0);
         String figure = "hearsay.job_last_success_ms.report";
         List<Long> starts = new ArrayList<>();

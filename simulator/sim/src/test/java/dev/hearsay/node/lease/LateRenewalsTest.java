@@ -10,6 +10,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
 import dev.hearsay.api.lease.Lease;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.ArrayList;
@@ -24,9 +25,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The renewals of n0, one of three voters, have no quorum for a while. That costs neither the lease nor a call. */
-class LateRenewalsTest {
+class LateRenewalsTest implements OneSeed {
     private final SimulatedClusters pool =
-            SimulatedClusters.of(5).seeds(0).voters(0, 1, 2).together().start().run(ofSeconds(15));
+            SimulatedClusters.of(5).seed(seed()).seeds(0).voters(0, 1, 2).together().start().run(ofSeconds(15));
     private final Lease lease = pool.await(pool.cluster(0).leases().hold("job"), ofSeconds(30));
     private final List<CompletableFuture<?>> calls = new ArrayList<>();
 
@@ -94,8 +95,8 @@ class LateRenewalsTest {
         calls.forEach(call -> pool.await(call, ofMinutes(1)));
     }
 
-    private static Map<String, byte[]> values(int count, int bytes) {
-        Random random = new Random(1);
+    private Map<String, byte[]> values(int count, int bytes) {
+        Random random = new Random(seed());
         Map<String, byte[]> values = new LinkedHashMap<>();
         for (int i = 0; i < count; i++) {
             byte[] value = new byte[bytes];

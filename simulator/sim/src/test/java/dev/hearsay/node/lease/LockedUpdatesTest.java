@@ -92,7 +92,7 @@ class LockedUpdatesTest implements OneSeed {
     @EnumSource
     void incrementsInTurnAreAllKept(Lock kind) {
         start(kind, StateConfig.DEFAULTS);
-        SplittableRandom random = new SplittableRandom(1);
+        SplittableRandom random = new SplittableRandom(seed());
         for (int number = 1; number <= 100; number++) {
             assertDraws(number, random.nextInt(pool.size()), AFTER_RELEASE);
         }

@@ -14,6 +14,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.lease.Cooldowns;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
@@ -29,13 +30,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@link Leases#every} in virtual time. */
-class PeriodicJobTest {
+class PeriodicJobTest implements OneSeed {
     private static final Duration PATIENCE = ofMinutes(1);
 
     private record Run(int node, Duration start) {}
 
     private final SimulatedClustersBuilder builder =
-            SimulatedClusters.of(3).seeds(0, 1, 2).voters(0, 1, 2);
+            SimulatedClusters.of(3).seed(seed()).seeds(0, 1, 2).voters(0, 1, 2);
     private final List<Run> runs = new ArrayList<>();
     private final List<String> endings = new ArrayList<>();
     private SimulatedClusters clusters;
@@ -275,7 +276,7 @@ class PeriodicJobTest {
             assertThrows(IllegalArgumentException.class, () -> leases.every("report", wrong, lease -> {}));
         }
         assertThrows(IllegalArgumentException.class, () -> leases.every("x".repeat(513), period, lease -> {}));
-        Leases withoutVoters = SimulatedClusters.of(1).start().cluster(0).leases();
+        Leases withoutVoters = SimulatedClusters.of(1).seed(seed()).start().cluster(0).leases();
         assertThrows(IllegalStateException.class, () -> withoutVoters.every("report", period, lease -> {}));
     }
 }

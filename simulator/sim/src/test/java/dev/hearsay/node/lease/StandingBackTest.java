@@ -11,6 +11,7 @@ import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.internal.JobOffers;
 import dev.hearsay.api.lease.Grant;
 import dev.hearsay.api.lease.Leases;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member that does not serve leaves a job to one that does, and runs it if there is none. */
-class StandingBackTest {
+class StandingBackTest implements OneSeed {
     private static final Duration PERIOD = ofSeconds(10);
     private static final int UNREADY = 0;
     private static final int READY = 3;
@@ -36,6 +37,7 @@ class StandingBackTest {
     }
 
     private final SimulatedClusters clusters = SimulatedClusters.of(4)
+            .seed(seed())
             .together()
             .seeds(0, 1, 2)
             .voters(0, 1, 2)

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.lease.Lease;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A second process with a voter's name gives no lease a second holder, in a cluster whose members reach each other. */
-class TwinVoterTest {
+class TwinVoterTest implements OneSeed {
     private static final int VOTER = 2;
     private static final int TWIN = 3;
 
@@ -40,7 +41,7 @@ class TwinVoterTest {
     @ParameterizedTest
     @ValueSource(strings = {"n0", "n2", "n0 n1 n2"})
     void twinOfARunningVoter(String seeds) {
-        clusters = SimulatedClusters.of(5).together().voters(0, 1, 2).start();
+        clusters = SimulatedClusters.of(5).seed(seed()).together().voters(0, 1, 2).start();
         clusters.crash(TWIN).run(ofSeconds(30));
         startTwin(seeds.split(" "));
         assertOneHolderAtATime();
@@ -48,7 +49,7 @@ class TwinVoterTest {
 
     @Test
     void twinOfTheOnlyVoter() {
-        clusters = SimulatedClusters.of(4).together().voters(VOTER).start();
+        clusters = SimulatedClusters.of(4).seed(seed()).together().voters(VOTER).start();
         clusters.crash(TWIN).run(ofSeconds(30));
         startTwin("n0");
         assertOneHolderAtATime();
@@ -56,7 +57,7 @@ class TwinVoterTest {
 
     @Test
     void twinsThatJoinThroughDifferentVotersAtOnce() {
-        clusters = SimulatedClusters.of(5).voters(0, 1, 2).start();
+        clusters = SimulatedClusters.of(5).seed(seed()).voters(0, 1, 2).start();
         clusters.crash(VOTER).crash(TWIN);
         clusters.cluster(1).seeds(Seeds.of("n0"));
         clusters.cluster(4).seeds(Seeds.of("n0"));

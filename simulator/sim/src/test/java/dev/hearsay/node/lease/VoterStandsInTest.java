@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.lease.Lease;
 import dev.hearsay.api.lease.Leases;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.List;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A voter that a fault has kept out of an election renews the winner's lease when another voter stops just afterwards. */
-class VoterStandsInTest {
+class VoterStandsInTest implements OneSeed {
     private static final int STOPS = 0;
     private static final int STANDS_IN = 2;
     private static final int EARLIER = 3;
@@ -28,6 +29,7 @@ class VoterStandsInTest {
     }
 
     private final SimulatedClusters clusters = SimulatedClusters.of(5)
+            .seed(seed())
             .together()
             .voters(0, 1, 2)
             .network(Network.fixed(ofMillis(2)))

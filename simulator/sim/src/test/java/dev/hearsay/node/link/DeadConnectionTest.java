@@ -5,18 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.QueryRequest;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.Simulation;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class DeadConnectionTest {
+class DeadConnectionTest implements OneSeed {
     /** Among 40 members, the next probe of that peer is far away. */
     @Test
     void deadConnectionForPacketsIsReplacedWithinFiveSeconds() {
         for (int size : new int[] {2, 3, 40}) {
-            SimulatedClusters pool = SimulatedClusters.of(size).together().start();
+            SimulatedClusters pool = SimulatedClusters.of(size).seed(seed()).together().start();
             pool.simulation().tcp().enable(false);
             pool.cluster(1).onQuery("who", query -> {
                 var _ = query.respond(new byte[1]);
@@ -30,7 +31,7 @@ class DeadConnectionTest {
 
     @Test
     void workingConnectionsAreKept() {
-        Simulation sim = SimulatedClusters.of(5).together().start().simulation();
+        Simulation sim = SimulatedClusters.of(5).seed(seed()).together().start().simulation();
         sim.tcp().enable(false);
         // Until the members agree on their lineage, they exchange whole lists over new connections.
         long before = sim.run(Duration.ofMinutes(5)).tcp().dials();

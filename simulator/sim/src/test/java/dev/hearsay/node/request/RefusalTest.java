@@ -12,6 +12,7 @@ import dev.hearsay.api.message.Refusal;
 import dev.hearsay.api.message.RefusedException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.List;
@@ -19,11 +20,11 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class RefusalTest {
+class RefusalTest implements OneSeed {
     private static final RequestType<String, String> BID = RequestType.of("bid", Codec.TEXT, Codec.TEXT);
 
     private final SimulatedClusters clusters =
-            SimulatedClusters.of(2).together().start();
+            SimulatedClusters.of(2).seed(seed()).together().start();
     private final Cluster caller = clusters.cluster(0);
     private final Cluster handler = clusters.cluster(1);
 

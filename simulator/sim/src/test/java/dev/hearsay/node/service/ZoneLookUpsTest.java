@@ -8,6 +8,7 @@ import dev.hearsay.api.service.Prefer;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.api.service.Services;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.Collections;
@@ -26,10 +27,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Four zones of five members. Three are in one region, and the fourth shares only its name with the first. */
-class ZoneLookUpsTest {
+class ZoneLookUpsTest implements OneSeed {
     private static final int CALLS = 900;
 
     private final SimulatedClusters pool = SimulatedClusters.of(20)
+            .seed(seed())
             .together()
             .tags(node -> Map.of("region", node < 15 ? "eu" : "us", "zone", "z" + node / 5 % 3))
             .start();
@@ -115,6 +117,7 @@ class ZoneLookUpsTest {
     void loadStaysEvenWhileTagsAreAddedAndBesideIdleMembers(String layout) {
         String[] words = layout.split(" ", -1);
         SimulatedClusters mixed = SimulatedClusters.of(words.length)
+                .seed(seed())
                 .together()
                 .tags(node -> Map.of(
                         "zone",

@@ -12,6 +12,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateOverrun;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,11 +30,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Writes that come faster than packets can carry them. */
 @Tag("slow")
-class BulkWriteTest {
+class BulkWriteTest implements OneSeed {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final int RATE = 2 << 20;
 
     private final SimulatedClusters clusters = SimulatedClusters.of(4)
+            .seed(seed())
             .state(StateConfig.DEFAULTS.with(config -> {
                 config.bytesPerSecond = RATE;
                 config.maxBacklogBytes = RATE / 2;

@@ -4,6 +4,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,10 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A clear removes exactly the counts that it has seen, and a window's count is exact. */
-class CounterClearTest {
+class CounterClearTest implements OneSeed {
     @Test
     void aConcurrentAdditionDoesNotBringBackTheClearedCountsOfEndedProcesses() {
-        var clusters = SimulatedClusters.of(3).seeds(0, 1).together().start();
+        var clusters = SimulatedClusters.of(3).seed(seed()).seeds(0, 1).together().start();
         clusters.cluster(2).state().counter("visits").add(100).join();
         clusters.terminate(2).join();
         clusters.restart(2).ready().join();
@@ -32,7 +33,7 @@ class CounterClearTest {
     @ParameterizedTest
     @ValueSource(ints = {10, 100, 1000})
     void clearsUnderLoadRemoveWhatTheyHaveSeen(int additionsPerSecond) {
-        var clusters = SimulatedClusters.of(3).seeds(0, 1).together().start();
+        var clusters = SimulatedClusters.of(3).seed(seed()).seeds(0, 1).together().start();
         Random random = new Random(additionsPerSecond);
         long rest = 0;
         for (int i = 1; i <= 600; i++) {
@@ -56,7 +57,7 @@ class CounterClearTest {
 
     @Test
     void twoClearsThatHaveSeenTheSameCountsRemoveThemOnce() {
-        var clusters = SimulatedClusters.of(3).seeds(0, 1).together().start();
+        var clusters = SimulatedClusters.of(3).seed(seed()).seeds(0, 1).together().start();
         var visits = clusters.cluster(2).state().confirmedBy(0).counter("visits");
         visits.add(100).join();
         clusters.run(ofSeconds(1)).isolate(0);
@@ -73,7 +74,7 @@ class CounterClearTest {
     /** The recipe of docs/build/state.md. */
     @Test
     void aWindowIsExactThroughDeploysAndThenDisappears() {
-        var clusters = SimulatedClusters.of(3).seeds(0, 1).together().start();
+        var clusters = SimulatedClusters.of(3).seed(seed()).seeds(0, 1).together().start();
         Instant expiry = clusters.clock(0).instant().plus(ofMinutes(10));
         for (int amount : new int[] {30, -30, 7}) {
             Duration rest = Duration.between(clusters.clock(2).instant(), expiry);

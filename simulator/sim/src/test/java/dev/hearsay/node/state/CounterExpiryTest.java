@@ -149,7 +149,7 @@ class CounterExpiryTest implements OneSeed {
 
     @Test
     void steadyAdditionsLoseNothingAndRarelyRewriteOtherShares() {
-        Random random = new Random(1);
+        Random random = new Random(seed());
         long before = writes();
         for (int i = 0; i < 3000; i++) {
             // The first member falls silent.

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
 import dev.hearsay.core.Address;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.NatAccess;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Some members' packets do not come from their advertised addresses. */
-class PacketSourceTest {
+class PacketSourceTest implements OneSeed {
     private SimulatedClusters pool;
 
     /** Among 40 members, the regular probes would take too long to introduce the two. */
@@ -25,7 +26,7 @@ class PacketSourceTest {
     @CsvSource({"2, others", "2, newcomer", "2, all", "40, others", "40, newcomer", "40, all"})
     void newcomerFetchesTheState(int members, String behindNat) {
         int newcomer = members - 1;
-        pool = SimulatedClusters.of(members).start();
+        pool = SimulatedClusters.of(members).seed(seed()).start();
         IntStream.range(1, newcomer).forEach(i -> pool.await(pool.cluster(i).join("n0"), ofSeconds(5)));
         pool.await(map(0).put("k", new byte[1]), ofSeconds(5));
         pool.run(ofSeconds(5));
@@ -40,7 +41,7 @@ class PacketSourceTest {
     @ParameterizedTest
     @ValueSource(ints = {10, 20_000})
     void gossipBringsWritesAtOnce(int bytes) {
-        pool = SimulatedClusters.of(4).together().start();
+        pool = SimulatedClusters.of(4).seed(seed()).together().start();
         translate(i -> true);
         pool.run(ofSeconds(10));
 

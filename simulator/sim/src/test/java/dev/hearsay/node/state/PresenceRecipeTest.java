@@ -11,6 +11,7 @@ import dev.hearsay.api.MemberFact;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.State;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.List;
 import java.util.Set;
@@ -24,11 +25,11 @@ import org.junit.jupiter.api.Test;
 /** The recipe of docs/build/presence.md, with 10,000 users at one member and a watcher at another. */
 @Tag("slow")
 @Tag("landing")
-class PresenceRecipeTest {
+class PresenceRecipeTest implements OneSeed {
     private static final int USERS = 10_000;
 
     private final SimulatedClusters clusters =
-            SimulatedClusters.of(2).together().start();
+            SimulatedClusters.of(2).seed(seed()).together().start();
     private List<MemberFact> online = List.of();
     private int lists;
 

@@ -12,6 +12,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.State;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,13 +21,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Writes for all members beside a newcomer, n2, that has no room for the state. */
-class SkippedWritesTest {
+class SkippedWritesTest implements OneSeed {
     /** Too long for any gap in the newcomer's state. */
     private static final String FLAG = "f".repeat(10_000);
 
-    private static SimulatedClusters besideAFullNewcomer() {
+    private SimulatedClusters besideAFullNewcomer() {
         StateConfig small = StateConfig.DEFAULTS.with(b -> b.maxBytes = 1 << 20);
         SimulatedClusters pool = SimulatedClusters.of(3)
+                .seed(seed())
                 .stateOf(i -> i == 2 ? small : StateConfig.DEFAULTS)
                 .start();
         pool.await(pool.cluster(1).join(List.of(pool.address(0))), ofSeconds(10));

@@ -9,14 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-class SlowStoreTest {
-    private final SimulatedClusters clusters = SimulatedClusters.of(2).durable().start();
+class SlowStoreTest implements OneSeed {
+    private final SimulatedClusters clusters = SimulatedClusters.of(2).seed(seed()).durable().start();
 
     private State.SharedMap<String> map(int node) {
         return clusters.cluster(node).state().map("orders", Codec.TEXT);
@@ -75,7 +76,7 @@ class SlowStoreTest {
     @Test
     void negativeDelayAndMissingStoreAreRefused() {
         assertThrows(IllegalArgumentException.class, () -> clusters.delaySaves(0, ofMillis(-1)));
-        SimulatedClusters diskless = SimulatedClusters.of(1).start();
+        SimulatedClusters diskless = SimulatedClusters.of(1).seed(seed()).start();
         assertThrows(IllegalStateException.class, () -> diskless.delaySaves(0, ofMillis(1)));
     }
 }

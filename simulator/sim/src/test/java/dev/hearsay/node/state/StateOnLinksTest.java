@@ -11,6 +11,7 @@ import dev.hearsay.api.State;
 import dev.hearsay.api.lease.Lease;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transfers of shared state use links, with their pace and their relays. */
 @SuppressWarnings("FutureReturnValueIgnored") // The tests wait for the effects.
-class StateOnLinksTest {
+class StateOnLinksTest implements OneSeed {
     private static final int VALUE_BYTES = 16_000;
     private static final byte HELLO = 1;
 
@@ -34,7 +35,7 @@ class StateOnLinksTest {
     @ParameterizedTest
     @CsvSource({"1, 2", "1, 12", "5, 6"})
     void holderKeepsItsLeaseWhileNewcomersFillItsUplink(int megabits, int newcomers) {
-        pool = SimulatedClusters.of(3 + newcomers).voters(0, 1, 2).start();
+        pool = SimulatedClusters.of(3 + newcomers).seed(seed()).voters(0, 1, 2).start();
         IntStream.of(1, 2).forEach(i -> pool.await(pool.cluster(i).join("n0"), ofSeconds(10)));
         fill(50);
         Lease lease = pool.await(pool.cluster(0).leases().hold("job"), ofMinutes(1));
@@ -54,7 +55,7 @@ class StateOnLinksTest {
         "5, no link", "5, quiet link", "5, busy link", "5, bound names"
     })
     void largeValueCrossesAOneWayCutInAboutASecond(int members, String before) {
-        SimulatedClustersBuilder builder = SimulatedClusters.of(members).together();
+        SimulatedClustersBuilder builder = SimulatedClusters.of(members).seed(seed()).together();
         pool = LinkAccess.bindNames(builder, i -> before.equals("bound names")).start();
         if (before.equals("quiet link") || before.equals("busy link")) {
             pool.await(pool.cluster(1).request("n0", RequestType.ECHO, new byte[1]), ofSeconds(1));
@@ -71,7 +72,7 @@ class StateOnLinksTest {
 
     @Test
     void linksThatOnlyStateHasUsedCloseSoonAndNoneOpensAtRest() {
-        pool = SimulatedClusters.of(20).together().start().run(ofSeconds(5));
+        pool = SimulatedClusters.of(20).seed(seed()).together().start().run(ofSeconds(5));
         for (int i = 0; i < 10; i++, pool.run(ofMillis(500))) {
             map(i).put("k" + i, new byte[1_500]);
         }
@@ -88,8 +89,8 @@ class StateOnLinksTest {
 
     @Test
     void clusterAtRestSendsNoMoreThanWithStreams() {
-        long withStreams = bytesAtRest(LinkAccess.withoutLinks(SimulatedClusters.of(30)));
-        long withLinks = bytesAtRest(SimulatedClusters.of(30));
+        long withStreams = bytesAtRest(LinkAccess.withoutLinks(SimulatedClusters.of(30).seed(seed())));
+        long withLinks = bytesAtRest(SimulatedClusters.of(30).seed(seed()));
 
         // The two runs draw other partners.
         assertTrue(withLinks <= withStreams + withStreams / 100, withLinks + " bytes, against " + withStreams);
@@ -114,7 +115,7 @@ class StateOnLinksTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void linkLastsOnceARequestHasUsedIt(int caller) {
-        pool = SimulatedClusters.of(2).together().start().run(ofSeconds(5));
+        pool = SimulatedClusters.of(2).seed(seed()).together().start().run(ofSeconds(5));
         map(0).put("k", new byte[VALUE_BYTES]);
         pool.await(() -> allHave(1), ofSeconds(1));
         pool.await(pool.cluster(caller).request(pool.name(1 - caller), RequestType.ECHO, new byte[1]), ofSeconds(1));
@@ -128,7 +129,7 @@ class StateOnLinksTest {
     @ParameterizedTest
     @CsvSource({"refused, false", "small buffers, true"})
     void newcomerFetchesAndHandsOff(String obstacle, boolean fetchesOnLink) {
-        SimulatedClustersBuilder builder = SimulatedClusters.of(2);
+        SimulatedClustersBuilder builder = SimulatedClusters.of(2).seed(seed());
         if (obstacle.equals("small buffers")) {
             builder.messages(MessageConfig.DEFAULTS.withMaxBytesInFlight(1_000).withMaxBufferedBytes(1_000));
         }
@@ -154,7 +155,7 @@ class StateOnLinksTest {
 
     @Test
     void silentNewcomerDoesNotHoldUpTheOthers() {
-        pool = SimulatedClusters.of(3).start();
+        pool = SimulatedClusters.of(3).seed(seed()).start();
         fill(100);
         pool.network(Network.lan().withBandwidth(1_250_000));
         join(1);
@@ -166,7 +167,7 @@ class StateOnLinksTest {
 
     @Test
     void repliesToManyNewcomersWaitForTheirTurn() {
-        pool = SimulatedClusters.of(41).start();
+        pool = SimulatedClusters.of(41).seed(seed()).start();
         fill(40);
         pool.network(Network.lan().withBandwidth(12_500_000));
         join(1);
@@ -182,7 +183,7 @@ class StateOnLinksTest {
 
     @Test
     void distantNewcomerIsNotHeldToTheFirstWindow() {
-        pool = SimulatedClusters.of(2).start();
+        pool = SimulatedClusters.of(2).seed(seed()).start();
         fill(200);
         pool.network(Network.fixed(ofMillis(300)));
         join(1);
@@ -194,6 +195,7 @@ class StateOnLinksTest {
     @Test
     void transfersAreCompressedIfThatIsConfigured() {
         pool = SimulatedClusters.of(2)
+                .seed(seed())
                 .wire(WireConfig.PLAIN.toBuilder().compress(true).build())
                 .start();
         pool.await(map(0).put("k", new byte[60_000]), ofSeconds(1));
@@ -205,7 +207,7 @@ class StateOnLinksTest {
     }
 
     private void fill(int keys) {
-        Random random = new Random(1);
+        Random random = new Random(seed());
         for (int i = 0; i < keys; i++) {
             byte[] value = new byte[VALUE_BYTES];
             random.nextBytes(value);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.List;
@@ -16,14 +17,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** With default settings, shared state survives cold starts and long absences, and deleted keys stay deleted. */
 @Tag("slow")
-class StateSurvivesTest {
+class StateSurvivesTest implements OneSeed {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final int KEYS = 100;
 
     @ParameterizedTest
     @ValueSource(strings = {"PT10S", "PT65M", "P8D"})
     void a_store_keeps_its_keys_however_long_empty_members_ran_without_it(Duration without) {
-        SimulatedClusters clusters = SimulatedClusters.of(4).durable().start();
+        SimulatedClusters clusters = SimulatedClusters.of(4).seed(seed()).durable().start();
         clusters.crash(2).crash(3);
         for (int i = 0; i < KEYS; i++) {
             clusters.await(map(clusters, 0).put("k" + i, "v"), MINUTE);
@@ -50,7 +51,7 @@ class StateSurvivesTest {
 
     @Test
     void what_one_side_of_a_long_split_wrote_survives_a_deploy_of_the_other() {
-        SimulatedClusters clusters = SimulatedClusters.of(4).durable().start().joinAll(MINUTE);
+        SimulatedClusters clusters = SimulatedClusters.of(4).seed(seed()).durable().start().joinAll(MINUTE);
         clusters.await(map(clusters, 0).put("old", "v"), MINUTE);
         clusters.run(MINUTE).partition(List.of(0, 1), List.of(2, 3)).run(MINUTE);
         clusters.await(map(clusters, 2).put("written apart", "v"), MINUTE);
@@ -74,7 +75,7 @@ class StateSurvivesTest {
     @ParameterizedTest
     @ValueSource(ints = {3, 27})
     void a_deleted_key_stays_deleted_when_its_killed_writer_returns(int hours) {
-        SimulatedClusters clusters = SimulatedClusters.of(3).durable().start().joinAll(MINUTE);
+        SimulatedClusters clusters = SimulatedClusters.of(3).seed(seed()).durable().start().joinAll(MINUTE);
         clusters.run(Duration.ofSeconds(10)).await(map(clusters, 2).put("revoked", "v"), MINUTE);
         clusters.run(Duration.ofMillis(50)).crash(2).run(MINUTE);
         assertTrue(clusters.await(map(clusters, 0).remove("revoked"), MINUTE));
@@ -90,7 +91,7 @@ class StateSurvivesTest {
 
     @Test
     void a_deleted_key_stays_deleted_when_the_whole_cluster_was_off_for_a_month() {
-        SimulatedClusters clusters = SimulatedClusters.of(3).durable().start().joinAll(MINUTE);
+        SimulatedClusters clusters = SimulatedClusters.of(3).seed(seed()).durable().start().joinAll(MINUTE);
         clusters.await(map(clusters, 2).put("revoked", "v"), MINUTE);
         clusters.run(MINUTE).crash(2).run(MINUTE);
         assertTrue(clusters.await(map(clusters, 0).remove("revoked"), MINUTE));

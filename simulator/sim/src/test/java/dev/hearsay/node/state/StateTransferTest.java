@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
 import dev.hearsay.api.internal.LocalState;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -16,13 +17,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Much state crosses a slow link about once, however long that takes. */
-class StateTransferTest {
+class StateTransferTest implements OneSeed {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     /** 10 Mbit/s. */
     private static final long BYTES_PER_SECOND = 1_250_000;
 
-    private final SimulatedClusters clusters = SimulatedClusters.of(3).start();
+    private final SimulatedClusters clusters = SimulatedClusters.of(3).seed(seed()).start();
 
     private State.SharedMap<byte[]> map(int node) {
         return clusters.cluster(node).state().map("kv", Codec.BYTES);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.topic.Topic;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -16,13 +17,13 @@ import org.junit.jupiter.api.Test;
 
 /** A publisher and three subscribers of many topics, each of which has had one message. */
 @SuppressWarnings("FutureReturnValueIgnored") // What the subscribers hear is the result.
-class IdleTopicsTest {
+class IdleTopicsTest implements OneSeed {
     private static final int TOPICS = 300;
     private static final int MEMBERS = 4;
     private static final int PUBLISHER = 0;
 
     private final SimulatedClusters clusters =
-            SimulatedClusters.of(MEMBERS).together().start();
+            SimulatedClusters.of(MEMBERS).seed(seed()).together().start();
     private final int[] received = new int[MEMBERS];
 
     @BeforeEach

@@ -10,6 +10,7 @@ import dev.hearsay.api.service.Services;
 import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -19,10 +20,10 @@ import org.junit.jupiter.api.Test;
 
 /** A listener gets each message in order, or a gap in its place. */
 @SuppressWarnings("FutureReturnValueIgnored") // What the subscribers hear is the result.
-class TopicLossesTest {
+class TopicLossesTest implements OneSeed {
     private static final Duration MOMENT = Duration.ofSeconds(5);
 
-    private SimulatedClusters pool = SimulatedClusters.of(3).together().start();
+    private SimulatedClusters pool = SimulatedClusters.of(3).seed(seed()).together().start();
 
     private List<String> subscribe(int node, Codec<String> codec) {
         List<String> heard = new ArrayList<>();
@@ -116,7 +117,7 @@ class TopicLossesTest {
     }
 
     private long allocationFor(int topics) {
-        pool = SimulatedClusters.of(2).together().start();
+        pool = SimulatedClusters.of(2).seed(seed()).together().start();
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getCurrentThreadAllocatedBytes();
         for (int i = 0; i < 2 * topics; i++) {

@@ -11,6 +11,7 @@ import com.sun.management.ThreadMXBean;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.topic.Topic;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A back end publishes to each user's topic, and a gateway subscribes for every fifth user. */
 @Tag("slow")
 @SuppressWarnings("FutureReturnValueIgnored") // What the gateway hears is the result.
-class TopicPerUserTest {
+class TopicPerUserTest implements OneSeed {
     private static final int BACK_END = 0;
     private static final int GATEWAY = 1;
     private static final int MAX_TOPICS = 65_536;
@@ -52,6 +53,7 @@ class TopicPerUserTest {
     @Test
     void aTopicBeyondTheLimitIsRefused() {
         clusters = SimulatedClusters.of(1 + MAX_TOPICS / MAX_SUBSCRIPTIONS)
+                .seed(seed())
                 .together()
                 .start();
         for (int user = 0; user < MAX_TOPICS; user++) {
@@ -70,7 +72,7 @@ class TopicPerUserTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void subscriptionsThatWereUsedOnceLeaveNoEntries(int members) {
-        clusters = SimulatedClusters.of(members).together().start();
+        clusters = SimulatedClusters.of(members).seed(seed()).together().start();
         var orders = clusters.cluster(0).state().map("orders", Codec.BYTES);
         clusters.await(orders.put("old", new byte[1]).thenCompose(done -> orders.remove("old")), ofSeconds(1));
         topic(0, 0).subscribe(message -> received++);
@@ -97,7 +99,7 @@ class TopicPerUserTest {
     }
 
     private void start(int users) {
-        clusters = SimulatedClusters.of(3).together().start();
+        clusters = SimulatedClusters.of(3).seed(seed()).together().start();
         received = 0;
         for (int user = 0; user < users; user += 5) {
             topic(GATEWAY, user).subscribe(message -> received++);

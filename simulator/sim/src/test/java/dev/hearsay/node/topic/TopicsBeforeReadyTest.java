@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.topic.Topic;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,10 +24,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Topics at a member that is still joining. Machine 0 runs the cluster, and machine 1 the joining member. */
-class TopicsBeforeReadyTest {
+class TopicsBeforeReadyTest implements OneSeed {
     private static final Duration PATIENCE = ofSeconds(60);
 
-    private final SimulatedClusters clusters = SimulatedClusters.of(2).start();
+    private final SimulatedClusters clusters = SimulatedClusters.of(2).seed(seed()).start();
     private final List<String> received = new ArrayList<>();
 
     enum Stop {

@@ -9,6 +9,7 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.node.runtime.BufferPool;
 import dev.hearsay.node.runtime.HeapBudget;
 import dev.hearsay.node.state.view.KeyText;
+import dev.hearsay.seeds.OneSeed;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ConflatingBufferTest {
+class ConflatingBufferTest implements OneSeed {
     private final Map<Bytes, Bytes> truth = new HashMap<>();
 
     private StateNews write(int number, @Nullable String text) {
@@ -31,7 +32,7 @@ class ConflatingBufferTest {
     @ParameterizedTest
     @ValueSource(longs = {500, 1 << 20})
     void mirrorEndsWithTheMapAndEachChangeStartsFromTheLastOneHeard(long poolBytes) {
-        Random random = new Random(1);
+        Random random = new Random(seed());
         ConflatingBuffer buffer = new ConflatingBuffer(
                 4, 1 << 20, BufferPool.ofListeners(new HeapBudget(0), poolBytes).open());
         Map<Bytes, Bytes> mirror = new HashMap<>();
