@@ -70,15 +70,13 @@ class WireOverSocketsTest {
                 refusal(plain, encrypted));
         assertEquals(
                 "malformed answer: Encryption is configured but remote state is not encrypted; "
-                        + "this side encrypts and the other does not, so give the other the key, "
-                        + "or turn verification off while keys are rolled out",
+                        + "this side encrypts and the other does not, so give the other the key",
                 refusal(encrypted, plain));
         Cluster lenient =
                 start("lenient", keys(OLD).toBuilder().verifyIncoming(false).build());
         assertEquals(
                 "refused: Remote state is encrypted and encryption is not configured; "
-                        + "this side encrypts and the other does not, so give the other the key, "
-                        + "or turn verification off while keys are rolled out",
+                        + "this side encrypts and the other does not, so give the other the key",
                 refusal(lenient, plain));
         Cluster half = start("half", keys(OLD).toBuilder().verifyOutgoing(false).build());
         assertEquals(

@@ -203,6 +203,10 @@ public final class PacketCodec {
                 authenticated = true;
                 return verify(decrypted, 0, length);
             }
+            if (config.verifyIncoming()) {
+                // It may also be a plain ping. Only parsing a stranger's bytes could tell.
+                throw new WireException(DropReason.NOT_DECRYPTED, Encryption.NO_KEY_FITS_TEXT);
+            }
         }
         if (looksEncrypted(packet, from, to)) {
             throw keyring == null

@@ -175,15 +175,28 @@ class EncryptionTest {
     void what_is_not_encrypted_is_refused_where_encryption_is_required() {
         for (Vector vector : Vectors.packets()) {
             if (!vector.labelled() && !vector.encrypted()) {
+                byte[] packet = vector.bytes();
+                // A long ping without a checksum begins like an encrypted packet.
                 assertEquals(
-                        DropReason.NOT_ENCRYPTED,
-                        refusal(ENCRYPTED, vector.bytes()).reason(),
+                        Encryption.possible(packet, 0, packet.length)
+                                ? DropReason.NOT_DECRYPTED
+                                : DropReason.NOT_ENCRYPTED,
+                        refusal(ENCRYPTED, packet).reason(),
                         vector::name);
             }
         }
         WireException refusal = streamRefusal(ENCRYPTED, StreamCodec.encode(ACK));
         assertEquals(DropReason.NOT_ENCRYPTED, refusal.reason());
         assertEquals("Encryption is configured but remote state is not encrypted", refusal.getMessage());
+    }
+
+    @Test
+    void a_packet_with_another_key_never_counts_as_unencrypted_whatever_its_nonce() {
+        byte[] packet = new PacketCodec(() -> encrypted(Vectors.OTHER_KEY), drops).encode(PING);
+        for (int first = 0; first < 256; first++) {
+            packet[1] = (byte) first;
+            assertEquals(DropReason.NOT_DECRYPTED, refusal(ENCRYPTED, packet).reason(), "nonce " + first);
+        }
     }
 
     @Test

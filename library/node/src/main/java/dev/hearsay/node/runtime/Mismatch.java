@@ -19,7 +19,7 @@ public final class Mismatch {
     private static final String ONLY_THEY_ENCRYPT =
             "the other side encrypts and this one has no key, so give it the key";
     private static final String ONLY_WE_ENCRYPT =
-            "this side encrypts and the other does not, so give the other the key, or turn verification off while keys are rolled out";
+            "this side encrypts and the other does not, so give the other the key";
     private static final String LABELS_DIFFER = "the labels differ, so compare the labels of both sides";
 
     private static final Logger log = LoggerFactory.getLogger(Mismatch.class);
