@@ -38,7 +38,7 @@ public record Voters(List<String> names, String group, Duration maxTerm, int dig
     /**
      * Reads names in any order. One text may have several, with commas between them.
      *
-     * @throws IllegalArgumentException if a name is repeated or too long, or there are too many
+     * @throws IllegalArgumentException if a name is repeated, is too long or has white space in it, or there are too many
      */
     public static Voters parse(Collection<String> texts) {
         TreeSet<String> names = new TreeSet<>();
@@ -48,6 +48,9 @@ public record Voters(List<String> names, String group, Duration maxTerm, int dig
                 if (name.getBytes(UTF_8).length > MAX_NAME_BYTES) {
                     throw new IllegalArgumentException("voters has a name of " + name.getBytes(UTF_8).length
                             + " bytes: a member's name has at most " + MAX_NAME_BYTES);
+                }
+                if (name.chars().anyMatch(Character::isWhitespace)) {
+                    throw new IllegalArgumentException("voters has '" + name + "': separate the names with commas");
                 }
                 if (!name.isEmpty() && !names.add(name)) {
                     throw new IllegalArgumentException("voters has '" + name + "' twice: name each member once");

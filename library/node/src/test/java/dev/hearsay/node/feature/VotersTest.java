@@ -1,6 +1,8 @@
 package dev.hearsay.node.feature;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.wire.Tags;
 import java.time.Duration;
@@ -8,8 +10,17 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class VotersTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"h1 h2 h3", "h1, h2 h3", "h1\th2", "h1\nh2"})
+    void namesWithoutACommaBetweenThemAreRefused(String text) {
+        String message = assertThrows(IllegalArgumentException.class, () -> Voters.parse(List.of(text)))
+                .getMessage();
+        assertTrue(message.endsWith("separate the names with commas"), message);
+    }
+
     @ParameterizedTest
     @CsvSource({"app, 5000, false", "app, 5001, true", "x, 5000, true"})
     void strayMustAnswerIfItVotesOrHasALongerTerm(String member, long termMillis, boolean mustAnswer) {
