@@ -41,9 +41,12 @@ public enum Confinement {
         return hasKeyOrTls || declinesKey || isTrue(System.getenv(VARIABLE)) ? NONE : LOOPBACK;
     }
 
-    /** Returns whether the text is the word that stands in place of a key to open a member on purpose. */
+    /**
+     * Returns whether the text is the word that stands in place of a key to open a member on purpose. Letter case counts,
+     * because Python and Jinja print a missing secret as {@code None}.
+     */
     public static boolean isNoKey(String text) {
-        return text.strip().equalsIgnoreCase("none");
+        return text.strip().equals("none");
     }
 
     static boolean isTrue(@Nullable String variable) {

@@ -161,6 +161,13 @@ public class NetCluster extends NodeCluster<NodeDriver> {
         if (settings.credentials != null) {
             driverFeature(NodeConditions.class).addCheck(settings.credentials::examine);
         }
+        if (settings.admitsAnyone() && !resources.sockets().local().getAddress().isLoopbackAddress()) {
+            driverFeature(NodeConditions.class)
+                    .addCheck(checkup -> checkup.note(
+                            "open_to_network",
+                            "anyone who reaches its gossip port can join, and read and change all data",
+                            "require a key or TLS on all members, as docs/run/security.md describes"));
+        }
     }
 
     /** On the loop: starts the node, and rejoins the members of its snapshot. */

@@ -106,6 +106,12 @@ public final class NodeSettings implements Cloneable {
                         : "");
     }
 
+    /** Returns whether the node accepts a peer that has neither a key nor a certificate. */
+    boolean admitsAnyone() {
+        return (credentials == null || transport == TransportMode.MIXED)
+                && (wire.keyring() == null || !wire.verifyIncoming());
+    }
+
     /** Returns an independent copy. */
     public NodeSettings copy() {
         try {

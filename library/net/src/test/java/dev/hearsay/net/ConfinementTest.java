@@ -9,11 +9,14 @@ import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Delegate;
 import dev.hearsay.api.JoinResult;
+import dev.hearsay.api.PoolReport;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
+import dev.hearsay.wire.WireConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -22,6 +25,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -118,9 +122,33 @@ class ConfinementTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {KEY, "none", "None"})
+    @ValueSource(strings = {KEY, "none", "none\n"})
     void keyOrOptOutOpensTheMember(String key) {
         nodes.start(member("a").encrypt(key).bind("0.0.0.0", 0).seedSource(self -> List.of()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"None", "NONE", "null", "nil", "undefined", "<no value>"})
+    void whatTemplatesPrintForAMissingSecretIsRefused(String word) {
+        assertThrows(IllegalArgumentException.class, () -> member("a").encrypt(word));
+        assertThrows(IllegalArgumentException.class, () -> member("a").environment(Map.of("HEARSAY_ENCRYPT", word)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "none, 0.0.0.0, true, true",
+        "none, 127.0.0.1, true, false",
+        KEY + ", 0.0.0.0, true, false",
+        KEY + ", 0.0.0.0, false, true"
+    })
+    void doctorNotesAMemberThatIsOpenBeyondLoopback(String key, String host, boolean verifies, boolean noted)
+            throws Exception {
+        WireConfig wire = WireConfig.PLAIN.toBuilder().verifyIncoming(verifies).build();
+        Cluster node =
+                nodes.start(member("a").wire(wire).encrypt(key).bind(host, 0).advertise("127.0.0.1"));
+        PoolReport report = node.conditions().examinePool().get();
+        assertEquals(noted, report.notes().stream().anyMatch(note -> note.name().equals("open_to_network")));
+        assertTrue(report.healthy(), report::toString);
     }
 
     @Test

@@ -32,6 +32,9 @@ public final class GossipKey {
      * @throws IllegalArgumentException if it is not Base64, or not of 16, 24 or 32 bytes; the message does not repeat it
      */
     public static GossipKey parse(String base64) {
+        if (base64.strip().equals("None")) {
+            throw new IllegalArgumentException("encryption key is 'None', as a template prints a missing secret");
+        }
         byte[] secret;
         try {
             secret = Base64.getDecoder().decode(base64);

@@ -42,7 +42,8 @@ class ConfinedSettingsTest {
         assertTrue(message.startsWith(refused) && message.contains("'encrypt' to 'none'"), message);
         assertFalse(message.contains("secret"), message);
         assertFalse(read(yaml, KEY).declinesKey());
-        assertTrue(read(yaml, "None").declinesKey());
+        assertTrue(read(yaml, "none").declinesKey());
+        assertThrows(ConfigException.class, () -> read(yaml, "None"));
     }
 
     @ParameterizedTest
