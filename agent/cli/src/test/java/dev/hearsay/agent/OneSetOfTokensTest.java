@@ -61,6 +61,7 @@ class OneSetOfTokensTest {
                     new Row(MAIN, true, true),
                     new Row(RPC, true, true));
             assertEquals(200, status(7474, "/livez", ""));
+            assertFalse(agent.type("doctor", "-rpc-auth=" + MAIN).contains("no_token"));
             assertTrue(agent.type("keys", "-list", "-rpc-auth=" + ADMIN).contains(KEY.toBase64()));
             Await.until(
                     "the handler has the token",
@@ -85,6 +86,7 @@ class OneSetOfTokensTest {
             String listed = agent.type("keys", "-list");
             assertTrue(listed.contains("fingerprint:" + KeyFingerprint.of(KEY)), listed);
             assertFalse(listed.contains(KEY.toBase64()), listed);
+            assertTrue(agent.type("doctor").contains("Note: a: no_token"));
         }
     }
 

@@ -162,7 +162,9 @@ public final class Agent {
         Tokens tokens = new Tokens(
                 () -> current.get().text(Setting.HTTP_TOKEN),
                 () -> current.get().text(Setting.RPC_AUTH),
-                security);
+                security,
+                this::tokenFile);
+        cluster.feature(NodeConditions.class).addCheck(tokens::examine);
         EventHandlers handlers = startHandlers(cluster, tokens);
         Reloading reloading = new Reloading(source, cluster, handlers, current);
         if (!hangUp.deliverTo(reloading::run)) {
@@ -203,6 +205,11 @@ public final class Agent {
     /** Returns the lowest level that the console and syslog show. */
     private LogLevel level() {
         return current.get().value(Setting.LOG_LEVEL, LogLevel.class);
+    }
+
+    private String tokenFile() {
+        AgentSettings now = current.get();
+        return now.has(Setting.TOKEN_FILE) ? now.file(Setting.TOKEN_FILE).toString() : "";
     }
 
     private @Nullable HostPort addressOrNull(Setting setting) {

@@ -120,7 +120,7 @@ final class NodeStart {
     }
 
     private static void reportExposure(AgentSettings settings, ConditionList conditions) {
-        List<Path> readable = Stream.of(
+        Stream<Path> named = Stream.of(
                         Setting.DATA_DIR,
                         Setting.KEYRING_FILE,
                         Setting.ROTATED_KEYS_FILE,
@@ -132,8 +132,9 @@ final class NodeStart {
                         Setting.TLS_PASSWORD_FILE,
                         Setting.HTTPS_KEY)
                 .filter(settings::has)
-                .map(settings::file)
-                .filter(PrivateFiles::isWorldReadable)
+                .map(settings::file);
+        List<Path> readable = Stream.concat(named, settings.filesWithSecrets().stream())
+                .filter(PrivateFiles::isExposed)
                 .map(Path::toAbsolutePath)
                 .distinct()
                 .toList();

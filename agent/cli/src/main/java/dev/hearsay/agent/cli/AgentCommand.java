@@ -44,7 +44,7 @@ import picocli.CommandLine.Unmatched;
             "",
             "Examples:",
             "  hearsay agent",
-            "  hearsay agent -node=web-1 -bind=10.0.0.5 -tag role=web -encrypt=KEY -data-dir=data \\",
+            "  HEARSAY_ENCRYPT=$(cat key) hearsay agent -node=web-1 -bind=10.0.0.5 -tag role=web -data-dir=data \\",
             "    -retry-join=10.0.0.1 -retry-join=10.0.0.2 -retry-join=10.0.0.3",
             "  hearsay agent -config-dir=/etc/hearsay -event-handler=member-failed=/usr/local/bin/page-me",
             "",

@@ -30,7 +30,9 @@ final class Manual {
         first.section("ENVIRONMENT");
         first.term("SERF_RPC_ADDR", "Where the agent listens for commands, if -rpc-addr does not say so.");
         first.term("SERF_RPC_AUTH", "An admin token of the agent, if -rpc-auth does not say so.");
-        first.term("HEARSAY_TOKEN_FILE", "A file with that token, if neither says so.");
+        first.term(
+                "HEARSAY_TOKEN_FILE",
+                "A file with that token, if neither says so. Default, for the agent at 127.0.0.1:7373: /etc/hearsay/token.");
         first.term("JAVA_HOME", "Which Java to use, 25 or newer. Default: the java on the PATH.");
         first.term("HEARSAY_OPTS", "More options for Java, as -Xmx512m.");
         first.section("EXIT STATUS");

@@ -3,6 +3,7 @@ package dev.hearsay.agent.access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hearsay.agent.state.TokenFile;
+import dev.hearsay.node.feature.Checkup;
 import java.security.MessageDigest;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +15,32 @@ import org.jspecify.annotations.Nullable;
  * @param main gives the token of {@code token_file}, {@code http_token_file} or {@code http_token}; empty for none
  * @param rpcAuth gives the token of {@code rpc_auth}; empty for none
  * @param security has the named tokens
+ * @param file gives the path of {@code token_file}; empty for none
  */
-public record Tokens(Supplier<String> main, Supplier<String> rpcAuth, HttpSecurity security) {
+public record Tokens(Supplier<String> main, Supplier<String> rpcAuth, HttpSecurity security, Supplier<String> file) {
     public static final Tokens NONE = new Tokens(() -> "", () -> "", HttpSecurity.NONE);
+
+    /** Takes tokens that no {@code token_file} holds. */
+    public Tokens(Supplier<String> main, Supplier<String> rpcAuth, HttpSecurity security) {
+        this(main, rpcAuth, security, () -> "");
+    }
+
+    /** Adds where the token is to the text of a refusal. */
+    public String withPlace(String refusal) {
+        String path = file.get();
+        return path.isEmpty() ? refusal : refusal + ". The agent reads its token from " + path;
+    }
+
+    /** Tells the doctor if there is no token. */
+    public void examine(Checkup checkup) {
+        if (isEmpty()) {
+            checkup.note(
+                    "no_token",
+                    "every user of the agent's machine can read all data, and control the agent",
+                    "save the output of 'hearsay keygen' in a private file, such as " + TokenFile.PACKAGED
+                            + ", name it as token_file, and reload. Clients then need that token: see docs/run/install.md");
+        }
+    }
 
     /** Returns whether no token is configured. Only then may a client on loopback do without one. */
     public boolean isEmpty() {

@@ -34,12 +34,19 @@ public final class AgentSettings {
     private final Set<Setting> written;
     private final List<String> warnings;
     private final List<String> notes;
+    private final List<Path> filesWithSecrets;
 
-    AgentSettings(Map<Setting, Object> values, Set<Setting> written, List<String> warnings, List<String> notes) {
+    AgentSettings(
+            Map<Setting, Object> values,
+            Set<Setting> written,
+            List<String> warnings,
+            List<String> notes,
+            List<Path> filesWithSecrets) {
         this.values = values;
         this.written = written;
         this.warnings = warnings;
         this.notes = notes;
+        this.filesWithSecrets = filesWithSecrets;
     }
 
     /**
@@ -66,7 +73,7 @@ public final class AgentSettings {
                 }
             }
         }
-        return new AgentSettings(changed, written, warnings, notes);
+        return new AgentSettings(changed, written, warnings, notes, filesWithSecrets);
     }
 
     /** Returns the keys of the settings that differ in the others, and that only a restart changes. */
@@ -107,6 +114,11 @@ public final class AgentSettings {
     /** Returns advice that is worth a line when the files are checked, but not at every start. */
     public List<String> notes() {
         return List.copyOf(notes);
+    }
+
+    /** Returns the configuration files that held a key or a token at the start, even one that a later source replaced. */
+    public List<Path> filesWithSecrets() {
+        return List.copyOf(filesWithSecrets);
     }
 
     /** Returns whether the setting has a value, given or by default, other than {@code off}. */

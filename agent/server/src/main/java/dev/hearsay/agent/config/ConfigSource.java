@@ -18,10 +18,15 @@ import java.util.stream.Stream;
  *
  * <p>Later sources win: the defaults, the environment, the files in the order given, the flags. A directory
  * stands for its files that have a {@link Format}, sorted by name. Its other files cause a warning.
+ *
+ * <p>The token that the Debian package sets is only a default, which yields to a token from any other source.
  */
 public final class ConfigSource {
     /** What editors, file managers and Kubernetes' volumes leave in a directory. */
     private static final String LEFTOVER = "(?i)[.#].*|.*(~|\\.(bak|orig|sw[a-p]|tmp))|thumbs\\.db|desktop\\.ini";
+
+    /** Where the package sets its token. A key of its own would keep earlier releases from reading the file. */
+    private static final String DEFAULT_TOKEN = "00-default-token.yaml";
 
     private final List<String> paths;
     private final Map<Setting, List<String>> flags;
@@ -80,16 +85,29 @@ public final class ConfigSource {
         variables().forEach(settings::take);
         ConsulAddresses addresses = new ConsulAddresses(mistakes);
         List<Path> skipped = new ArrayList<>();
+        List<RawValue> defaultToken = new ArrayList<>();
         for (String path : paths) {
             try {
                 for (Path file : files(path, skipped)) {
-                    ConfigFile.read(file, mistakes, addresses).forEach(settings::take);
+                    for (RawValue value : ConfigFile.read(file, mistakes, addresses)) {
+                        if (value.setting() == Setting.TOKEN_FILE && file.endsWith(DEFAULT_TOKEN)) {
+                            defaultToken.add(value);
+                        } else {
+                            settings.take(value, file);
+                        }
+                    }
                 }
             } catch (ConfigException e) {
                 mistakes.add(e);
             }
         }
         flags.forEach((setting, texts) -> settings.take(RawValue.flag(setting, texts)));
+        for (RawValue value : defaultToken) {
+            skipped.removeIf(file -> file.toAbsolutePath().toString().equals(value.text()));
+            if (TokenSettings.ADMIN.stream().allMatch(setting -> settings.last(setting) == null)) {
+                settings.take(value);
+            }
+        }
         addresses.addTo(settings);
         for (Path file : skipped) {
             if (!settings.mentions(file)) {

@@ -40,6 +40,7 @@ final class SettingsBuilder {
     private final Map<Setting, List<RawValue>> written = new EnumMap<>(Setting.class);
     private final List<String> warnings;
     private final List<String> notes = new ArrayList<>();
+    private final List<Path> filesWithSecrets = new ArrayList<>();
     /** The values so far. */
     private final AgentSettings settings;
 
@@ -49,7 +50,7 @@ final class SettingsBuilder {
     SettingsBuilder(Mistakes mistakes) throws ConfigException {
         this.mistakes = mistakes;
         this.warnings = mistakes.warnings;
-        this.settings = new AgentSettings(values, written.keySet(), warnings, notes);
+        this.settings = new AgentSettings(values, written.keySet(), warnings, notes, filesWithSecrets);
         for (Setting setting : Setting.values()) {
             if (!setting.initial().isEmpty()) {
                 put(setting, setting.row().read(RawValue.initial(setting)));
@@ -68,6 +69,14 @@ final class SettingsBuilder {
             written.computeIfAbsent(setting, each -> new ArrayList<>()).add(value);
         } catch (ConfigException e) {
             mistakes.add(setting, e);
+        }
+    }
+
+    /** Adopts a value of this file. */
+    void take(RawValue value, Path file) {
+        take(value);
+        if (value.setting().row().secret && !Confinement.isNoKey(value.text())) {
+            filesWithSecrets.add(file);
         }
     }
 

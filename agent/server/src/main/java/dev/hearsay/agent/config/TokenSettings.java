@@ -11,6 +11,10 @@ import java.util.stream.Stream;
  * the other without a token, so they stop the start instead of locking those clients out.
  */
 record TokenSettings(SettingsBuilder builder, AgentSettings settings) {
+    /** The settings that name an admin token. */
+    static final List<Setting> ADMIN =
+            List.of(Setting.RPC_AUTH, Setting.HTTP_TOKEN, Setting.HTTP_TOKEN_FILE, Setting.TOKEN_FILE);
+
     /** The sources of {@link Setting#HTTP_TOKEN}. */
     private static final List<Setting> MAIN = List.of(Setting.HTTP_TOKEN, Setting.HTTP_TOKEN_FILE, Setting.TOKEN_FILE);
 
@@ -33,6 +37,10 @@ record TokenSettings(SettingsBuilder builder, AgentSettings settings) {
                 .filter(settings::has)
                 .toList();
         readMain();
+        // Serf allows any text. Other tokens are too long to be this word.
+        if (settings.text(Setting.RPC_AUTH).equals("None")) {
+            throw builder.invalid(Setting.RPC_AUTH, "", "it is 'None', as a template prints a missing secret");
+        }
         for (Setting listener : settings.httpListeners()) {
             requireTokenBeyondLoopback(listener, !forHttp.isEmpty(), "-token-file");
         }

@@ -84,6 +84,13 @@ public final class RpcClient implements AutoCloseable {
         }
     }
 
+    /** Presents a token, and returns whether the agent lets us in. An agent without tokens accepts the empty one. */
+    public boolean authenticate(String token) throws IOException {
+        return answer(send(RpcCommand.AUTH, map("AuthKey", token)))
+                .text("Error")
+                .isEmpty();
+    }
+
     /**
      * Returns the members that match, in the agent's order. Expressions are anchored; an empty one matches everything.
      *

@@ -11,6 +11,9 @@ import java.nio.file.Path;
  * A token that requests must present, in a file of its own, as {@link UnicodeText} reads it; blanks and line feeds around it do not count.
  */
 public final class TokenFile {
+    /** Where the Debian package keeps its token, and commands look for one. */
+    public static final String PACKAGED = "/etc/hearsay/token";
+
     /** Shortest token: 16 random letters and digits cannot be guessed over a network. */
     public static final int MIN_LENGTH = 16;
     /** Longest token. */

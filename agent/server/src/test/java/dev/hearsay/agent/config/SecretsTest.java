@@ -63,6 +63,8 @@ class SecretsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             log_level: info                       | ''  | HEARSAY_ENCRYPT: it is empty
+            log_level: info                       | None | as a template prints a missing secret
+            encrypt_key: None                     |     | as a template prints a missing secret
             encrypt_key: OLD                      | NEW | has another key than HEARSAY_ENCRYPT
             encrypt_key: none                     | NEW | a key is set by HEARSAY_ENCRYPT
             encrypt_key: none; data_dir: @/saved  |     | hearsay.keys has saved keys
@@ -118,6 +120,7 @@ class SecretsTest {
             rpc_auth: a; http_token_file: @/token                      |
             rpc_auth: a; http_access_file: @/access                    |
             rpc_auth: a; http_addr: off; rpc_addr: 0.0.0.0             |
+            rpc_auth: None; http_addr: off; rpc_addr: 0.0.0.0          | as a template prints a missing secret
             rpc_addr: 0.0.0.0                                          | needs a token: set -token-file or rpc_auth
             rpc_auth: a; http_addr: 0.0.0.0                            | needs a token: set -token-file
             rpc_auth: a                                                | Or set http_addr to off
@@ -134,6 +137,53 @@ class SecretsTest {
         } else {
             refuses(message, () -> read(yaml));
         }
+    }
+
+    /** The operator's file sorts before the package's, and then after it. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            log_level: info                           | the-token-of-the-package
+            http_access_file: @/access                | the-token-of-the-package
+            token_file: @/etc/token                   | the-token-of-the-package
+            token_file: @/token                       | a-token-of-this-test
+            rpc_auth: a; http_token_file: @/token     | a-token-of-this-test
+            rpc_auth: a; http_token: 0123456789abcdef | 0123456789abcdef
+            rpc_auth: a; http_addr: off               | ''
+            """)
+    void theOperatorsTokenReplacesThePackages(String yaml, String token) throws Exception {
+        for (String name : List.of("etc/0.yaml", "etc/agent.yaml")) {
+            Path file = write(name, yaml.replace("; ", "\n"));
+            AgentSettings settings = readPackage(Map.of());
+            assertEquals(token, settings.text(Setting.HTTP_TOKEN));
+            assertEquals(List.of(), settings.warnings());
+            Files.delete(file);
+        }
+    }
+
+    @Test
+    void aFlagReplacesThePackagesTokenToo() throws Exception {
+        AgentSettings settings =
+                readPackage(Map.of(Setting.RPC_AUTH, List.of("a"), Setting.HTTP_TOKEN, List.of(TOKEN)));
+        assertEquals(TOKEN, settings.text(Setting.HTTP_TOKEN));
+    }
+
+    private AgentSettings readPackage(Map<Setting, List<String>> flags) throws IOException, ConfigException {
+        write("etc/00-default-token.yaml", "token_file: " + write("etc/token", "the-token-of-the-package"));
+        return new ConfigSource(List.of(folder.resolve("etc").toString()), flags).read();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            encrypt_key: NEW                          | true
+            encrypt: NEW                              | true
+            rpc_auth: a; http_addr: off               | true
+            rpc_auth: a; http_token: 0123456789abcdef | true
+            encrypt_key: none                         | false
+            keyring_file: @/new.json                  | false
+            token_file: @/token                       | false
+            """)
+    void aFileThatHoldsAKeyOrTokenIsKnown(String yaml, boolean holds) throws Exception {
+        assertEquals(holds, read(yaml).filesWithSecrets().contains(folder.resolve("agent.yaml")));
     }
 
     @ParameterizedTest

@@ -36,6 +36,19 @@ public final class PrivateFiles {
         }
     }
 
+    /** Returns whether the file {@link #isWorldReadable}, and no folder above it keeps other users out. */
+    public static boolean isExposed(Path file) {
+        try {
+            boolean exposed = isWorldReadable(file);
+            for (Path folder = file.toRealPath().getParent(); exposed && folder != null; folder = folder.getParent()) {
+                exposed = Files.getPosixFilePermissions(folder).contains(PosixFilePermission.OTHERS_EXECUTE);
+            }
+            return exposed;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     private static FileAttribute<?>[] mode(Path path, String mode) {
         return isPosix(path)
                 ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode))}

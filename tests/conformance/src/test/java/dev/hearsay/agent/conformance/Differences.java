@@ -44,6 +44,12 @@ final class Differences {
                     "agent down",
                     "leave again",
                     "wrong token"),
+            commands(
+                    "missing-token",
+                    "Authentication required. Set $HEARSAY_TOKEN_FILE",
+                    "no token",
+                    "event without a token",
+                    "keys without a token"),
             commands("role-warning", "role=db", "members by role"),
             commands("capabilities", "Capabilities: ", "members with details"),
             commands("bad-expressions", "Error retrieving members: the agent closed the connection", "bad expression"),

@@ -11,6 +11,7 @@ import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ public abstract class ClientCommand extends PlainCommand {
             order = 101,
             paramLabel = "TOKEN",
             description =
-                    "An admin token, if the agent has tokens. Default: $SERF_RPC_AUTH, else the content of the file $HEARSAY_TOKEN_FILE.")
+                    "An admin token, if the agent has tokens. Default: $SERF_RPC_AUTH, else the content of the file $HEARSAY_TOKEN_FILE, else, for 127.0.0.1:7373, of /etc/hearsay/token.")
     private String rpcAuthFlag = "";
 
     protected ClientCommand(PrintStream out, PrintStream err) {
@@ -60,17 +61,8 @@ public abstract class ClientCommand extends PlainCommand {
     }
 
     protected final RpcClient connect(InetSocketAddress at) throws IOException, RpcException {
-        return RpcClient.connect(at, token());
-    }
-
-    private String token() throws RpcException {
-        String given = rpcAuthFlag.isEmpty() ? System.getenv().getOrDefault("SERF_RPC_AUTH", "") : rpcAuthFlag;
-        String file = System.getenv().getOrDefault("HEARSAY_TOKEN_FILE", "");
-        try {
-            return given.isEmpty() && !file.isEmpty() ? TokenFile.read(Path.of(file)) : given;
-        } catch (IOException e) {
-            throw new RpcException("cannot use HEARSAY_TOKEN_FILE, " + file + ": " + e.getMessage());
-        }
+        InetSocketAddress own = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), DEFAULT_PORT);
+        return new Login(System.getenv(), own, Path.of(TokenFile.PACKAGED)).connect(at, rpcAuthFlag);
     }
 
     @Override

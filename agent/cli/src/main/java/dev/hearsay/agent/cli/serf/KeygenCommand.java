@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "keygen",
         customSynopsis = "hearsay keygen",
-        description = {"", "Prints a random AES-256 key in Base64, for the -encrypt flag of all members.", ""})
+        description = {"", "Prints a random AES-256 key in Base64, for use as all members' key, or as a token.", ""})
 public final class KeygenCommand extends CliCommand {
     private static final int KEY_BYTES = 32;
 

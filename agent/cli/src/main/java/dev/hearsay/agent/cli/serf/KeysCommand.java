@@ -32,9 +32,8 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Examples:",
-            "  KEY=$(hearsay keygen)",
-            "  hearsay keys -install=$KEY && hearsay keys -use=$KEY && hearsay keys -remove=$OLD",
-            "  hearsay keys -install=- < new.key",
+            "  (umask 077; hearsay keygen > new.key)",
+            "  hearsay keys -install=- < new.key && hearsay keys -use=- < new.key && hearsay keys -remove=- < old.key",
             "  hearsay keys -list",
             "",
             "It exits with 1 if a member reports an error or does not answer."

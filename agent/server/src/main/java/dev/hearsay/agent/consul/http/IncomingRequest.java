@@ -195,8 +195,9 @@ final class IncomingRequest implements HttpConnection.Incoming {
         keepAlive = false;
     }
 
-    private static Refusal withoutToken() {
-        return new Refusal(403, "Permission denied: send the agent's HTTP token in the header X-Consul-Token");
+    private Refusal withoutToken() {
+        String advice = server.access.withPlace("send the agent's HTTP token in the header X-Consul-Token");
+        return new Refusal(403, "Permission denied: " + advice);
     }
 
     private static void checkLength(long bytes) {

@@ -77,10 +77,10 @@ public final class AccessRules {
         if (found == null) {
             if (bearer == null) {
                 response.header("WWW-Authenticate", "Bearer realm=\"hearsay\"");
-                throw new Problem(401, "token_missing", "send the header Authorization: Bearer TOKEN");
+                throw new Problem(401, "token_missing", withPlace("send the header Authorization: Bearer TOKEN"));
             }
             response.header("WWW-Authenticate", "Bearer realm=\"hearsay\", error=\"invalid_token\"");
-            throw new Problem(401, "token_wrong", "the token is wrong");
+            throw new Problem(401, "token_wrong", withPlace("the token is wrong"));
         }
         String origin = request.headers().get("Origin");
         if (!request.isRead() && origin != null && !sameOrigin(origin, host)) {
@@ -88,6 +88,11 @@ public final class AccessRules {
                     403, "cross_origin", "commands from pages of another origin are refused: '" + origin + "'");
         }
         return found;
+    }
+
+    /** Adds where the token is to the text of a refusal. */
+    public String withPlace(String refusal) {
+        return tokens.withPlace(refusal);
     }
 
     /** Returns the token of a request to the agent's own interface; null if it has no valid one. */
