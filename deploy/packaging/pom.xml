@@ -200,7 +200,7 @@
                   <src>${project.basedir}/debian/hearsay.service</src>
                   <mapper>
                     <type>perm</type>
-                    <prefix>/lib/systemd/system</prefix>
+                    <prefix>/usr/lib/systemd/system</prefix>
                   </mapper>
                 </data>
                 <data>

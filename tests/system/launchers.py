@@ -6,11 +6,11 @@ import shlex
 import shutil
 import tarfile
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache
 from pathlib import Path
 
-from builds import JAVA_ENVIRONMENT, Build
+from builds import JAVA_ENVIRONMENT, ROOT, Build
 from hosts import GATEWAY, Failure, run
 
 Settings = Mapping[str, str]
@@ -43,6 +43,7 @@ class Launch:
     folder: Path  # The member's working directory.
     settings: Settings
     variables: Settings
+    etc: Settings  # More files in /etc/hearsay. Only the units have that folder.
 
     def environment(self) -> list[str]:
         return ["env", *(f"{name}={value}" for name, value in {**JAVA_ENVIRONMENT, **self.variables}.items())]
@@ -71,6 +72,16 @@ def starter(launch: Launch) -> list[str]:
 
 def agent(launch: Launch) -> list[str]:
     return [*launch.environment(), *launch.build.agent(), "agent", *launch.flags()]
+
+
+def chart(launch: Launch) -> list[str]:
+    """Does the kubelet's part for the chart's variables about encryption. The key is the entry of its Secret."""
+    manifest = run("helm", "template", ROOT / "deploy/helm/hearsay", "--set=persistence.enabled=false")
+    settings = dict(launch.settings)
+    secret = settings.pop("encrypt_key")
+    found = re.findall(r"name: (HEARSAY_\w*ENCRYPT\w*)\n +value(From)?: (.*)", manifest)
+    variables = {name: secret if from_secret else json.loads(value) for name, from_secret, value in found}
+    return agent(replace(launch, settings=settings, variables=variables))
 
 
 @cache
@@ -108,7 +119,7 @@ def image(launch: Launch) -> list[str]:
 def debian(launch: Launch) -> list[str]:
     if not (root := launch.unpacked / "debian").exists():
         run("dpkg-deb", "-x", launch.package("hearsay_*.deb"), root)
-    return service(launch, root, root / "lib/systemd/system/hearsay.service", root / "etc/hearsay/agent.yaml")
+    return service(launch, root, root / "usr/lib/systemd/system/hearsay.service", root / "etc/hearsay/agent.yaml")
 
 
 def tarball(launch: Launch) -> list[str]:
@@ -130,6 +141,8 @@ def service(launch: Launch, root: Path, unit_file: Path, shipped: Path) -> list[
     (etc / "default").mkdir()
     (etc / "resolv.conf").write_text(RESOLV_CONF)
     shutil.copy(shipped, etc / "hearsay")
+    for name, content in launch.etc.items():
+        (etc / "hearsay" / name).write_text(content)
     values = {key: [value] if key in LISTS else value for key, value in launch.settings.items()}
     (etc / "hearsay/case.json").write_text(json.dumps(values).replace('"false"', "false"))
     (etc / "default/hearsay").write_text("".join(f"{name}={value}\n" for name, value in launch.variables.items()))
@@ -156,5 +169,5 @@ def quote(path: Path) -> str:
 
 
 DOORS: dict[str, Callable[[Launch], list[str]]] = {
-    door.__name__: door for door in (builder, starter, agent, image, debian, tarball)
+    door.__name__: door for door in (builder, starter, agent, image, debian, tarball, chart)
 }

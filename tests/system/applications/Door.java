@@ -20,7 +20,7 @@ public final class Door {
     private Door() {}
 
     public static void main(String[] arguments) {
-        Hearsay.Builder builder = Hearsay.builder();
+        Hearsay.Builder builder = Hearsay.builder().environment(System.getenv());
         setting("node_name").ifPresent(builder::name);
         setting("bind").ifPresent(builder::bind);
         setting("advertise").ifPresent(builder::advertise);

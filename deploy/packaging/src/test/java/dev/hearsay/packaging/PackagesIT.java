@@ -58,8 +58,8 @@ class PackagesIT {
         Map<String, Entry> files = part("data.tar.gz");
         assertEquals("""
             etc/hearsay/agent.yaml
-            lib/systemd/system/hearsay.service
             usr/bin/hearsay
+            usr/lib/systemd/system/hearsay.service
             usr/share/bash-completion/completions/hearsay
             usr/share/doc/hearsay/CHANGELOG.md
             usr/share/doc/hearsay/THIRD-PARTY
@@ -100,7 +100,7 @@ class PackagesIT {
         Map<String, Entry> tarball = tarball();
         assertEquals(debian.get("etc/hearsay/agent.yaml"), tarball.get(top(tarball) + "share/systemd/agent.yaml"));
         assertEquals(
-                debian.get("lib/systemd/system/hearsay.service"),
+                debian.get("usr/lib/systemd/system/hearsay.service"),
                 tarball.get(top(tarball) + "share/systemd/hearsay.service"));
     }
 
