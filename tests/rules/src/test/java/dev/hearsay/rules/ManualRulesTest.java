@@ -36,6 +36,17 @@ class ManualRulesTest {
                 .flatMap(LINKS::deadMentions));
     }
 
+    /** Every user of a machine can list the arguments of its processes. */
+    @Test
+    void noRecipePutsASecretOnACommandLine() {
+        String secret = ".*((-(encrypt|rpc-auth|http-token|install|use|remove)=|Bearer |from-literal=\\w+=)\"?\\$"
+                + "|hearsay .*-(encrypt=KEY|(rpc-auth|http-token)=TOKEN)).*";
+        none(Stream.concat(DOCUMENTS.stream(), REPOSITORY.java("agent/cli", "main").stream())
+                .flatMap(file -> file.lines().stream()
+                        .filter(line -> line.matches(secret))
+                        .map(line -> file.path() + " should take the secret from a file: " + line)));
+    }
+
     @Test
     void theIndexListsEveryPage() {
         String index = REPOSITORY.read("docs/README.md");
