@@ -1,9 +1,7 @@
 package dev.hearsay.spring;
 
 import dev.hearsay.api.Codec;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Type;
+import dev.hearsay.api.internal.MapperJson;
 import java.lang.reflect.TypeVariable;
 import java.util.List;
 import java.util.Objects;
@@ -16,7 +14,7 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
-/** Makes JSON codecs from the application's mapper, without changing it. Boot offers Jackson 2 and 3, so it calls both by reflection. */
+/** Makes JSON codecs from the application's mapper, without changing it. Boot offers Jackson 2 and 3. */
 final class LenientJson {
     private static final List<String> MAPPERS =
             List.of("tools.jackson.databind.json.JsonMapper", "com.fasterxml.jackson.databind.ObjectMapper");
@@ -36,7 +34,7 @@ final class LenientJson {
 
     private LenientJson() {}
 
-    /** Throws {@link IllegalStateException} if there is no mapper, or the type is not data. */
+    /** Throws {@link IllegalStateException} if there is no mapper, the type is not data, or its values could not be read back. */
     static Codec<Object> codec(ConfigurableListableBeanFactory beans, ResolvableType type) {
         if (present(beans, WRAPPERS).anyMatch(wrapper -> wrapper.isAssignableFrom(type.toClass()))) {
             throw new IllegalStateException(type + " only wraps a value: use the value's own type");
@@ -47,19 +45,17 @@ final class LenientJson {
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalStateException("define a bean of type Codec<" + type + ">, or a Jackson mapper"));
-        Type resolved = withoutVariables(type).getType();
+        Environment environment =
+                beans.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class);
         try {
-            Object reader = lenientReader(
-                    mapper,
-                    resolved,
-                    beans.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class));
-            Method read = reader.getClass().getMethod("readValue", byte[].class);
-            boolean optional = type.toClass() == Optional.class;
-            return Codec.of(
-                    Codec.json(mapper, resolved)::encode,
-                    bytes -> optional && bytes.length == 0 ? Optional.empty() : read(read, reader, bytes));
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("Jackson cannot map " + type, e);
+            Codec<Object> json = new MapperJson(
+                            mapper, withoutVariables(type).getType(), ignoredChecks(beans, mapper, environment))
+                    .codec(true);
+            return type.toClass() != Optional.class
+                    ? json
+                    : Codec.of(json::encode, bytes -> bytes.length == 0 ? Optional.empty() : json.decode(bytes));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalStateException(e.getMessage(), e);
         }
     }
 
@@ -83,34 +79,15 @@ final class LenientJson {
         return type.getType() instanceof TypeVariable ? ResolvableType.forClass(type.toClass()) : type;
     }
 
-    /** Returns a reader that ignores unknown fields, and accepts missing ones unless the application has chosen otherwise. */
-    private static Object lenientReader(Object mapper, Type type, Environment environment)
-            throws ReflectiveOperationException {
-        Method construct = mapper.getClass().getMethod("constructType", Type.class);
-        Class<?> javaType = construct.getReturnType();
-        Class<?> features =
-                ClassUtils.forName(javaType.getPackageName() + ".DeserializationFeature", javaType.getClassLoader());
-        Object reader =
-                mapper.getClass().getMethod("readerFor", javaType).invoke(mapper, construct.invoke(mapper, type));
-        Method without = reader.getClass().getMethod("without", features);
-        reader = without.invoke(
-                reader, features.getField("FAIL_ON_UNKNOWN_PROPERTIES").get(null));
-        // Jackson 3 has this check on by default, so there only the property shows a choice.
-        Object primitives = features.getField("FAIL_ON_NULL_FOR_PRIMITIVES").get(null);
-        if ((boolean) features.getMethod("enabledByDefault").invoke(primitives)
-                && !Binder.get(environment)
-                        .bind(NULL_FOR_PRIMITIVES, Boolean.class)
-                        .orElse(false)) {
-            reader = without.invoke(reader, primitives);
-        }
-        return reader;
-    }
-
-    private static Object read(Method read, Object reader, byte[] bytes) throws Exception {
-        try {
-            return read.invoke(reader, (Object) bytes);
-        } catch (InvocationTargetException e) {
-            throw e.getCause() instanceof Exception cause ? cause : e;
-        }
+    /** The codec ignores unknown fields, and accepts missing ones unless the application has chosen otherwise. */
+    private static List<String> ignoredChecks(
+            ConfigurableListableBeanFactory beans, Object mapper, Environment environment) {
+        // Jackson 3 has the second check on by default, so there only the property shows a choice.
+        return present(beans, MAPPERS.subList(0, 1)).anyMatch(jackson3 -> jackson3.isInstance(mapper))
+                        && !Binder.get(environment)
+                                .bind(NULL_FOR_PRIMITIVES, Boolean.class)
+                                .orElse(false)
+                ? List.of("FAIL_ON_UNKNOWN_PROPERTIES", "FAIL_ON_NULL_FOR_PRIMITIVES")
+                : List.of("FAIL_ON_UNKNOWN_PROPERTIES");
     }
 }

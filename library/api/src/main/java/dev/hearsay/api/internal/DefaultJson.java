@@ -7,8 +7,11 @@ import java.time.Month;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
@@ -50,10 +53,25 @@ public final class DefaultJson {
 
     private static final Codec.Conversion<Object, byte[]> WRITER = MAPPER::writeValueAsBytes;
 
+    /** A program may make its codec anew for each call. */
+    private static final Map<Class<?>, Boolean> CHECKED = Collections.synchronizedMap(new WeakHashMap<>());
+
     private DefaultJson() {}
 
-    /** Returns a codec for the type. Call it only if Jackson 3 is there. */
+    /**
+     * Returns a codec for the type. Call it only if Jackson 3 is there.
+     *
+     * @throws IllegalArgumentException if {@linkplain SealedTypes the type could not be read back}
+     */
     public static <V> Codec<V> codec(Class<V> type) {
+        try {
+            if (!CHECKED.containsKey(type)) {
+                SealedTypes.check(MAPPER, MAPPER.constructType(type));
+                CHECKED.put(type, true);
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException("Jackson cannot map " + type.getName(), e);
+        }
         return Codec.of(WRITER, new Reader<>(type));
     }
 
