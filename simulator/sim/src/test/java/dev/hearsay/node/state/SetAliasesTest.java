@@ -7,8 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State.SharedSet;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +71,71 @@ class SetAliasesTest {
         }
         clusters.run(ofSeconds(5));
         assertTrue(later.contains("e0"));
+    }
+
+    @Test
+    void additionsToOtherSetsCostAMissNothing() {
+        for (int i = 0; i < 100; i++) {
+            later.add("e" + i).join();
+        }
+        assertFalse(later.contains("absent"));
+        for (int i = 0; i < 5000; i++) {
+            var _ = clusters.cluster(1).state().set("other" + i % 2, Codec.TEXT).add("e" + i);
+        }
+        clusters.run(ofSeconds(5));
+        decodings = 0;
+        assertFalse(later.contains("absent"));
+        assertEquals(0, decodings);
+    }
+
+    @Test
+    void aSetThatWasEmptyMeanwhileIsIndexedAgain() {
+        earlier.add("red").join();
+        assertTrue(later.contains("red"));
+        later.clear().join();
+        earlier.add("blue").join();
+        assertTrue(later.contains("blue"));
+        assertFalse(later.contains("red"));
+    }
+
+    /** Two members add and remove pairs in either order, and read between the changes. */
+    @Seeded(5)
+    void aSetOfUnorderedElementsAgreesWithJavasSet(long seed) {
+        Codec<Set<String>> pairs = Codec.of(
+                pair -> Codec.TEXT.encode("[" + String.join(",", pair) + "]"),
+                bytes -> Set.of(Codec.TEXT.decode(bytes).replaceAll("[\\[\\]]", "").split(",")));
+        Random random = new Random(seed);
+        Set<Set<String>> expected = new HashSet<>();
+        for (int step = 0; step < 300; step++) {
+            var set = clusters.cluster(random.nextInt(2)).state().set("pairs", pairs);
+            var pair = new LinkedHashSet<>(List.of("a" + random.nextInt(3), "b" + random.nextInt(3)));
+            Set<String> element = random.nextBoolean() ? pair : pair.reversed();
+            switch (random.nextInt(5)) {
+                case 0, 1 -> {
+                    set.add(element).join();
+                    expected.add(element);
+                }
+                case 2 -> assertEquals(expected.remove(element), set.remove(element).join());
+                case 3 -> assertEquals(expected.contains(element), set.contains(element));
+                default -> assertEquals(
+                        List.of(expected.size(), expected.size()),
+                        List.of(set.size(), set.all().size()));
+            }
+        }
+    }
+
+    @Test
+    void listsInAnotherOrderStayOtherElements() {
+        var routes = clusters.cluster(0)
+                .state()
+                .set("routes", Codec.<List<String>>of(
+                        route -> Codec.TEXT.encode(route.toString()),
+                        bytes -> List.of(Codec.TEXT.decode(bytes).replaceAll("[\\[\\] ]", "").split(","))));
+        // These two lists also have one hash.
+        routes.add(List.of("Aa", "BB")).join();
+        assertFalse(routes.contains(List.of("BB", "Aa")));
+        routes.add(List.of("BB", "Aa")).join();
+        assertEquals(2, routes.size());
     }
 
     private SharedSet<String> set(int member, String fields) {

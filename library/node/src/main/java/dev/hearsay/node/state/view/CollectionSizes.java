@@ -159,9 +159,9 @@ public final class CollectionSizes {
         return count;
     }
 
-    /** Returns the number of keys in all collections, expired or not. */
-    int keys() {
-        return keys;
+    /** Returns the number of keys in one collection, expired or not. */
+    int stored(int kind, String name) {
+        return sizes.getOrDefault(EntryId.first(kind, name), Size.EMPTY).keys;
     }
 
     /** Returns the number of keys in all collections at that time. */

@@ -92,14 +92,18 @@ public final class EntriesView implements StateView {
 
     @Override
     public List<byte[]> set(String name) {
-        requireNonNull(name, "name is null");
-        List<byte[]> elements = new ArrayList<>();
+        return arrays(elements(requireNonNull(name, "name is null")));
+    }
+
+    /** Returns the elements of a set without copying them. */
+    public List<Bytes> elements(String name) {
+        List<Bytes> elements = new ArrayList<>();
         Bytes last = null;
         for (Entry entry : Views.collection(entries, StateKind.SET, name)) {
             // Each member that has added an element has its own entry.
             if (entry.holds(wallMillis) && !Objects.equals(entry.id().key(), last)) {
                 last = entry.id().key();
-                elements.add(last.toArray());
+                elements.add(last);
             }
         }
         return elements;

@@ -1,43 +1,48 @@
 package dev.hearsay.node.state.view;
 
+import static java.util.Objects.requireNonNullElse;
+
+import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.table.SortedView;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
-import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The node's entries and the sizes of their collections, as an immutable version that any thread may read. */
 public final class PublishedEntries {
-    /** A reader that misses more additions than this has to look at its whole set again. */
-    private static final int ADDITIONS_KEPT = 4096;
+    /** Hears of the changes of sets as they are published. */
+    public interface SetFollower {
+        /**
+         * Runs on the loop, which holds the lock of the {@link PublishedEntries}.
+         *
+         * @param added the element, or null if one was removed
+         * @param size the set's elements after the turn, with those that have just expired
+         */
+        void onChanged(String set, @Nullable Bytes added, int size);
+    }
 
     /** On the loop: with the changes of this turn. */
     private CollectionSizes sizes = CollectionSizes.NONE;
 
-    /** The ids of the latest additions to sets. Guarded by itself, like their count, which only the loop writes. */
-    private final Deque<EntryId> added = new ArrayDeque<>();
+    /** On the loop: the changes of sets in this turn. */
+    private List<Event.StateChanged> ofSets = new ArrayList<>();
 
-    private long additions;
-
-    /** Whether any reader has asked for additions. Until then, none is kept. */
-    private boolean followed;
+    /** Guarded by this. */
+    private final Set<SetFollower> followers = new LinkedHashSet<>();
 
     private record Version(
-            NavigableMap<EntryId, Entry> entries,
-            NavigableMap<EntryId, Entry> undeleted,
-            CollectionSizes sizes,
-            long additions) {}
+            NavigableMap<EntryId, Entry> entries, NavigableMap<EntryId, Entry> undeleted, CollectionSizes sizes) {}
 
     private volatile Version published =
-            new Version(Collections.emptyNavigableMap(), Collections.emptyNavigableMap(), sizes, 0);
+            new Version(Collections.emptyNavigableMap(), Collections.emptyNavigableMap(), sizes);
 
     /**
      * On the loop: applies a change.
@@ -46,37 +51,19 @@ public final class PublishedEntries {
      */
     public void apply(Event.StateChanged change, NavigableMap<EntryId, Entry> entries) {
         sizes = sizes.after(change, entries);
-        Entry after = change.after();
-        if (after != null && after.id().kind() == StateKind.SET && !after.deleted()) {
-            synchronized (added) {
-                additions++;
-                added.add(after.id());
-                // Looking at all keys again costs no more than following as many additions.
-                while (added.size() > (followed ? Math.min(ADDITIONS_KEPT, sizes.keys()) : 0)) {
-                    added.remove();
-                }
-            }
+        if (idOf(change).kind() == StateKind.SET) {
+            ofSets.add(change);
         }
     }
 
-    /** Returns how many additions to sets were ever published. A later {@link #view} includes them all. */
-    public long additions() {
-        return published.additions;
+    private static EntryId idOf(Event.StateChanged change) {
+        return requireNonNullElse(change.after(), change.before()).id();
     }
 
-    /** Returns the additions to sets after the first so many, the latest first; null if some are forgotten, or for -1. */
-    public @Nullable List<EntryId> addedAfter(long known) {
-        synchronized (added) {
-            followed = true;
-            if (known < 0 || additions - known > added.size()) {
-                return null;
-            }
-            List<EntryId> ids = new ArrayList<>();
-            for (Iterator<EntryId> latest = added.descendingIterator(); ids.size() < additions - known; ) {
-                ids.add(latest.next());
-            }
-            return ids;
-        }
+    /** Tells the follower of all later changes, and returns the size that it would last have been told for this set. */
+    public synchronized int follow(SetFollower follower, String set) {
+        followers.add(follower);
+        return published.sizes.stored(StateKind.SET, set);
     }
 
     /**
@@ -84,8 +71,19 @@ public final class PublishedEntries {
      *
      * @param snapshot the entries after all changes that were applied
      */
-    public void publish(SortedView<Entry> snapshot) {
-        published = new Version(snapshot, snapshot.undeleted(), sizes, additions);
+    public synchronized void publish(SortedView<Entry> snapshot) {
+        published = new Version(snapshot, snapshot.undeleted(), sizes);
+        for (SetFollower follower : followers) {
+            for (Event.StateChanged change : ofSets) {
+                EntryId id = idOf(change);
+                Entry after = change.after();
+                Bytes added = after == null || after.deleted() ? null : id.key();
+                follower.onChanged(id.collection(), added, sizes.stored(StateKind.SET, id.collection()));
+            }
+        }
+        if (!ofSets.isEmpty()) {
+            ofSets = new ArrayList<>();
+        }
     }
 
     /** Returns all entries, as of the end of the last turn. */
