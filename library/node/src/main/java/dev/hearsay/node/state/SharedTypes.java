@@ -174,11 +174,11 @@ public final class SharedTypes {
 
         @Override
         public List<E> all() {
-            Map<Bytes, E> all = new LinkedHashMap<>();
+            Map<SetElement, E> all = new LinkedHashMap<>();
             for (byte[] stored : state.view().set(name)) {
                 // A codec may change its array.
                 E element = decodeOrFail(codec, stored.clone(), () -> "an element of set '" + name + "'");
-                all.putIfAbsent(SetAliases.presentForm(codec, element, Bytes.adopt(stored)), element);
+                all.putIfAbsent(SetElement.of(codec, element, Bytes.adopt(stored)), element);
             }
             return new ArrayList<>(all.values());
         }
