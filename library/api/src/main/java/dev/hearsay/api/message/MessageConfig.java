@@ -26,9 +26,9 @@ public record MessageConfig(
         long maxBufferedBytes,
         int maxLinks,
         Duration idleTimeout) {
-    /** 10 s, 4,096 requests and 64 MiB in flight, 256 MiB buffered, 1,024 links, one idle minute. */
+    /** 10 s, 16,384 requests and 64 MiB in flight, 256 MiB buffered, 1,024 links, one idle minute. */
     public static final MessageConfig DEFAULTS =
-            new MessageConfig(Duration.ofSeconds(10), 4096, 64L << 20, 256L << 20, 1024, Duration.ofMinutes(1));
+            new MessageConfig(Duration.ofSeconds(10), 16_384, 64L << 20, 256L << 20, 1024, Duration.ofMinutes(1));
 
     /**
      * Checks the values.

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * does not count, so that every member can send and handle the largest payload. Thread-safe.
  */
 final class InFlight {
+    /** The heap that an unfinished request takes besides its payload. Without it, small ones from many members would fill the heap. */
+    private static final int OVERHEAD_BYTES = 400;
+
     private final MessageConfig config;
     private final BufferPool pool;
     private final Map<String, Share> shares = new HashMap<>();
@@ -31,6 +34,7 @@ final class InFlight {
     private final class Share {
         final BufferPool.Account account = pool.open();
         int requests;
+        long payloadBytes;
     }
 
     InFlight(MessageConfig config, HeapBudget budget) {
@@ -48,9 +52,10 @@ final class InFlight {
         boolean exempt = exemptMember == null && bytes > largeBytes;
         int counted = exempt ? 0 : bytes;
         share.requests++;
-        share.account.add(counted);
+        share.payloadBytes += counted;
+        share.account.add(OVERHEAD_BYTES + counted);
         total += counted;
-        String bound = exceeded(share, counted);
+        String bound = exceeded(share, counted, exempt);
         if (bound != null) {
             uncount(member, counted);
         } else if (exempt) {
@@ -70,24 +75,25 @@ final class InFlight {
 
     private void uncount(String member, int bytes) {
         Share share = requireNonNull(shares.get(member));
-        share.account.add(-bytes);
+        share.payloadBytes -= bytes;
+        share.account.add(-OVERHEAD_BYTES - bytes);
         total -= bytes;
         if (--share.requests == 0) {
             shares.remove(member);
         }
     }
 
-    private @Nullable String exceeded(Share share, int counted) {
+    private @Nullable String exceeded(Share share, int counted, boolean exempt) {
         if (share.requests > config.maxRequestsInFlight()) {
             return "maxRequestsInFlight is " + config.maxRequestsInFlight();
         }
-        if (share.account.bytes() > config.maxBytesInFlight()) {
+        if (share.payloadBytes > config.maxBytesInFlight()) {
             return "maxBytesInFlight is " + config.maxBytesInFlight();
         }
         if (total > config.maxBufferedBytes()) {
             return "maxBufferedBytes is " + config.maxBufferedBytes();
         }
-        return counted > 0 && share.account.isOverdrawn()
+        return !exempt && share.account.isOverdrawn()
                 ? "the heap has room for " + (total - counted) + " bytes of requests, unless maxBufferedBytes is set"
                 : null;
     }

@@ -39,8 +39,8 @@ public final class CallLimiter {
         WRITE(400),
         /** A {@code putAll}. It counts until it ends, because its later slices wait for the network and the disk. */
         BULK_WRITE(400),
-        /** An update of a register. What its function has captured cannot be measured, so this assumes the largest value. */
-        UPDATE(64 << 10),
+        /** An update of a register. Its content is what its function has captured. */
+        UPDATE(1_000),
         /** To a member, a key or an entity. */
         REQUEST(600),
         /** The weight of a message includes its overhead. */

@@ -5,6 +5,7 @@ import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.runtime.CallLimiter;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -14,6 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class RegisterUpdates {
     private static final String CALL = "an update of a register";
+
+    /** What a function has captured cannot be measured, so this assumes the largest value. */
+    private static final int CAPTURED_BYTES = 64 << 10;
 
     /**
      * Reads a register, calls the application's function, and writes.
@@ -38,6 +42,12 @@ final class RegisterUpdates {
 
     /** The last write of each register. */
     private final Map<String, Pending> last = new ConcurrentHashMap<>();
+
+    /**
+     * The callers that have an update in a queue. One that waits for each update keeps its data alive anyway, however many such callers
+     * there are. Only the further updates of a caller can pile data up, so only they count with {@link #CAPTURED_BYTES}.
+     */
+    private final Set<Thread> queued = ConcurrentHashMap.newKeySet();
 
     RegisterUpdates(FeatureContext context) {
         this.context = context;
@@ -68,7 +78,9 @@ final class RegisterUpdates {
         Promises promises = context.promises();
         CompletableFuture<V> promise = promises.make();
         CompletableFuture<Void> visible = new CompletableFuture<>();
-        if (!promises.admitUntil(visible, CallLimiter.Kind.UPDATE, 0)) {
+        Thread caller = Thread.currentThread();
+        boolean further = queued.contains(caller);
+        if (!promises.admitUntil(visible, CallLimiter.Kind.UPDATE, further ? CAPTURED_BYTES : 0)) {
             promises.reported(CALL, promise).completeExceptionally(StateWriter.overrun(promises.limiter()));
             return promise;
         }
@@ -82,6 +94,9 @@ final class RegisterUpdates {
         if (before == null) {
             run(update, promise, visible);
         } else {
+            if (queued.add(caller)) {
+                var _ = before.visible.thenRun(() -> queued.remove(caller));
+            }
             var _ = before.visible.thenRun(() -> promises.run(() -> run(update, promise, visible)));
         }
         return promise;
