@@ -105,12 +105,14 @@ final class IncomingCalls {
 
     void onCall(Link link, CallHead head, byte[] body) {
         links.counters.add(LinkCount.REQUESTS_IN, 1);
+        Key key = new Key(link, head.id());
         if (head.text().equals(Reunions.MISSED)) {
-            // Its handler would run only after the calls that follow it.
+            // A handler would run only after the calls that follow it, and take a place in the caller's window.
             reunions.onMissed(link.member());
             resumeComparisons();
+            answer(key, CallHead.Type.REPLY, "", Frame.EMPTY);
+            return;
         }
-        Key key = new Key(link, head.id());
         Handler<?, ?> handler = handlers.get(head.text());
         if (handler == null) {
             refuse(key, CallHead.Type.NO_HANDLER, "");

@@ -66,7 +66,6 @@ public final class Requests implements HandsOver, Links.Receiver {
         this.serving = context.lifecycle().serving();
         serving.observe(incoming::onServingChanged);
         register(RequestType.ECHO, request -> CompletableFuture.completedFuture(request.payload()));
-        register(RequestType.of(Reunions.MISSED), request -> CompletableFuture.completedFuture(Frame.EMPTY));
         context.loop().command(reunions::begin);
     }
 
