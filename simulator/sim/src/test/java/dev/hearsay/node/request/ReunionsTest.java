@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.seeds.Seeded;
@@ -97,6 +98,26 @@ class ReunionsTest {
         clusters.run(ofSeconds(10));
 
         assertEquals(sent, heard);
+    }
+
+    @Seeded(3)
+    void noticeAfterASplitLeavesTheCallersWindowFree(long seed) {
+        int window = 32;
+        try (var clusters = SimulatedClusters.of(3)
+                .seed(seed)
+                .messages(MessageConfig.DEFAULTS.withMaxRequestsInFlight(window))
+                .together()
+                .start()) {
+            clusters.cluster(1).onRequest(LIMIT, request -> request.payload());
+            clusters.isolate(1).run(ofSeconds(60)).heal().run(ofSeconds(240));
+
+            for (int caller : new int[] {0, 2}) {
+                IntStream.range(0, window)
+                        .mapToObj(_ -> clusters.cluster(caller).request("n1", LIMIT, "tea"))
+                        .toList()
+                        .forEach(reply -> assertEquals("tea", reply.join()));
+            }
+        }
     }
 
     @Seeded
