@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  * the test, not from a listener. Processes find each other through {@link SimulatedClustersBuilder#seeds}.
  */
 public final class Operator {
-    /** How long a leave, or an agreement during a rolling restart, may take before the test fails. */
+    /** How long a leave, or a start during a rolling restart, may take before the test fails. */
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
     private static final int DEPLOY_SEEDS = 3;
@@ -46,13 +46,15 @@ public final class Operator {
         this.random = new Prng(Prng.mix(clusters.seed()));
     }
 
-    /** Restarts all machines in groups of this size. Each group waits until all running members agree. */
+    /** Restarts all machines in groups of this size. The next group waits until these members are ready, and all running members agree. */
     public Operator rollingRestart(int atOnce, Stop how) {
         Bounds.range("atOnce", atOnce, 1, clusters.size());
         for (int first = 0; first < clusters.size(); first += atOnce) {
             int end = Math.min(clusters.size(), first + atOnce);
             stop(first, end, how);
             IntStream.range(first, end).forEach(this::start);
+            IntStream.range(first, end)
+                    .forEach(node -> clusters.await(clusters.cluster(node).ready(), PATIENCE));
             clusters.awaitAgreement(PATIENCE);
         }
         return this;

@@ -54,6 +54,25 @@ class OperatorTest implements OneSeed {
         assertEquals(List.of(4L, 5L, 4L, 5L, 5L), running);
     }
 
+    @Seeded(10)
+    void a_rolling_restart_stops_a_member_only_when_the_last_one_is_ready(long seed) {
+        try (var clusters = SimulatedClusters.of(3)
+                .seed(seed)
+                .seeds(0, 1, 2)
+                .bootstrapWaits()
+                .loss(0.03)
+                .start()) {
+            clusters.run(Duration.ofSeconds(20));
+            new Operator(clusters, node -> assertTrue(node == 0 || isReady(clusters, node - 1)))
+                    .rollingRestart(1, Stop.KILL);
+            assertTrue(isReady(clusters, 2));
+        }
+    }
+
+    private static boolean isReady(SimulatedClusters clusters, int node) {
+        return clusters.cluster(node).ready().isDone();
+    }
+
     @Seeded(3)
     void the_seed_decides_the_order_of_a_full_restart(RandomSeeds seeds) {
         Set<List<Integer>> orders = new HashSet<>();
