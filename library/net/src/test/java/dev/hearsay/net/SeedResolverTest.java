@@ -113,6 +113,19 @@ class SeedResolverTest {
         assertTrue(resolve(resolver, "pods.test").size() >= 3, "a join still takes a part");
     }
 
+    @ParameterizedTest
+    @CsvSource({"70", "80", "150"})
+    void a_long_list_needs_no_fragments(int pods) throws Exception {
+        dns.host(
+                "pods.test",
+                IntStream.range(0, pods).mapToObj(pod -> "127.0.1." + pod).toArray(String[]::new));
+        dns.loseFragments();
+
+        var found = resolver().resolve(new Seed("pods.test", "pods.test", 7946, true));
+
+        assertEquals(pods, found.get(20, TimeUnit.SECONDS).size());
+    }
+
     @Test
     void a_service_has_the_ports_and_the_order_of_its_srv_records() throws Exception {
         dns.services(

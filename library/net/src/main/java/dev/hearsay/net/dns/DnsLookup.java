@@ -47,6 +47,9 @@ public final class DnsLookup implements AutoCloseable {
     /** How long a server has to answer before the next one is asked. */
     private static final long QUERY_TIMEOUT_MILLIS = 2_000;
 
+    /** Fills the smallest MTU of IPv6. Netty would offer 4,096 bytes, which arrive in fragments, and many networks drop those. */
+    private static final int MAX_PACKET_BYTES = 1232;
+
     private final EventLoop loop;
     private final Path resolvConf;
     private final boolean asksJvm;
@@ -100,6 +103,7 @@ public final class DnsLookup implements AutoCloseable {
                     channel.pipeline().addFirst(truncations);
                     return channel;
                 })
+                .maxPayloadSize(MAX_PACKET_BYTES)
                 // For answers that do not fit into a packet.
                 .socketChannelType(transport.streamType())
                 .queryTimeoutMillis(QUERY_TIMEOUT_MILLIS)

@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ public final class SmallDns implements AutoCloseable {
     private static final int AAAA = 28;
     private static final int SRV = 33;
     private static final int PACKET = 512;
+    private static final int UNFRAGMENTED = 1472;
 
     private final DatagramSocket packets;
     private final ServerSocket streams;
@@ -41,6 +43,7 @@ public final class SmallDns implements AutoCloseable {
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private final Map<String, Integer> errors = new ConcurrentHashMap<>();
     private volatile @Nullable Path zone;
+    private volatile boolean losesFragments;
 
     /** Listens on a free port of 127.0.0.1. */
     public SmallDns() throws IOException {
@@ -128,6 +131,11 @@ public final class SmallDns implements AutoCloseable {
         streams.close();
     }
 
+    /** From now on a packet is as large as the client's EDNS record allows, and is lost if it would need fragments. */
+    public void loseFragments() {
+        losesFragments = true;
+    }
+
     /** The names that were asked for, in that order. */
     public List<String> asked() {
         return asked;
@@ -151,8 +159,13 @@ public final class SmallDns implements AutoCloseable {
             while (true) {
                 DatagramPacket packet = new DatagramPacket(new byte[PACKET], PACKET);
                 packets.receive(packet);
-                byte[] answer = answer(Arrays.copyOf(packet.getData(), packet.getLength()), PACKET);
-                packets.send(new DatagramPacket(answer, answer.length, packet.getSocketAddress()));
+                byte[] query = Arrays.copyOf(packet.getData(), packet.getLength());
+                // The EDNS record is the last 11 bytes, and has the size in place of a class.
+                byte[] answer =
+                        answer(query, losesFragments ? ByteBuffer.wrap(query).getChar(query.length - 8) : PACKET);
+                if (answer.length <= UNFRAGMENTED) {
+                    packets.send(new DatagramPacket(answer, answer.length, packet.getSocketAddress()));
+                }
             }
         } catch (SocketException closed) {
             // The end.
