@@ -90,13 +90,16 @@ final class ConfirmationWait implements Runnable {
         }
     }
 
-    /** Reactor and RxJava mark their threads that must not block. Those of Netty and Kotlin show it at the bottom of their stacks. */
+    /**
+     * Reactor and RxJava mark their threads that must not block. Those of Netty and Kotlin show it at the bottom of their stacks. Netty's
+     * other classes say nothing: its factory also makes threads that may block, such as those of Hearsay's listeners.
+     */
     private static boolean isEventLoop() {
         return Arrays.stream(ClassUtils.getAllInterfaces(Thread.currentThread()))
                         .anyMatch(marker -> marker.getSimpleName().startsWith("NonBlocking"))
                 || StackWalker.getInstance()
                         .walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-                                .anyMatch(type -> type.contains("io.netty.")
+                                .anyMatch(type -> type.contains("io.netty.util.concurrent.SingleThreadEventExecutor")
                                         || type.startsWith("kotlinx.coroutines.scheduling.")));
     }
 }

@@ -1,5 +1,6 @@
 package dev.hearsay.cache.spring;
 
+import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -10,6 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.message.RequestType;
+import io.netty.channel.DefaultEventLoop;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -17,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
@@ -229,15 +234,59 @@ class SpringCacheTest {
         assertEquals(2, two.find("malt"));
     }
 
-    @Test
-    void eventLoopDoesNotWaitForAMethodWithoutALateResult() {
+    @ParameterizedTest
+    @ValueSource(strings = {"Reactor", "Netty"})
+    void eventLoopDoesNotWaitForAMethodWithoutALateResult(String library) {
         exchange();
         HearsayCacheManager manager = contexts.get(1).getBean(HearsayCacheManager.class);
         long unconfirmed = manager.unconfirmedWrites();
+        DefaultEventLoop netty = new DefaultEventLoop();
         Mono.fromRunnable(() -> IntStream.range(0, 100).forEach(round -> two.changed("hops")))
-                .subscribeOn(Schedulers.parallel())
+                .subscribeOn(library.equals("Netty") ? Schedulers.fromExecutor(netty) : Schedulers.parallel())
                 .block();
+        var _ = netty.shutdownGracefully();
         assertTrue(manager.unconfirmedWrites() > unconfirmed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"event", "topic", "request", "entity", "job"})
+    void writeInACallbackOfHearsayIsReadAtOnceOnTheOtherInstance(String kind) throws Exception {
+        exchange();
+        HearsayCacheManager manager = contexts.get(1).getBean(HearsayCacheManager.class);
+        long unconfirmed = manager.unconfirmedWrites();
+        CompletableFuture<Long> stale = new CompletableFuture<>();
+        Supplier<String> writes = () -> String.valueOf(stale.complete(IntStream.range(0, 100)
+                .filter(price -> two.save(kind, price) != one.find(kind))
+                .count()));
+
+        try (var _ = callBack(contexts.get(1).getBean(Cluster.class), kind, writes)) {
+            assertEquals(0, stale.get(60, TimeUnit.SECONDS));
+        }
+        assertEquals(unconfirmed, manager.unconfirmedWrites());
+    }
+
+    /** Has the member run the work once, in a callback of that kind. */
+    private static AutoCloseable callBack(Cluster member, String kind, Supplier<String> work) {
+        RequestType<String, String> type = RequestType.of(kind, Codec.TEXT, Codec.TEXT);
+        return switch (kind) {
+            case "event" -> after(member.onUserEvent(_ -> work.get()), _ -> member.event(kind, new byte[0]));
+            case "topic" ->
+                after(member.topic(kind).subscribe(_ -> work.get()), _ -> member.topic(kind).publish(new byte[0]));
+            case "request" ->
+                after(member.onRequest(type, _ -> work.get()), _ -> member.request(member.self().name(), type, ""));
+            case "entity" ->
+                after(
+                        member.entities(kind, key -> key)
+                                .onRequest(type, (_, _) -> work.get())
+                                .build(),
+                        entities -> entities.request("key", type, ""));
+            default -> member.leases().withClaims().every(kind, ofHours(1), _ -> work.get());
+        };
+    }
+
+    private static <C> C after(C callback, Function<C, CompletableFuture<?>> call) {
+        var _ = call.apply(callback);
+        return callback;
     }
 
     @ParameterizedTest
