@@ -4,6 +4,7 @@ import dev.hearsay.cache.CacheTransaction;
 import dev.hearsay.cache.ClusterCache;
 import dev.hearsay.cache.ClusterCaches;
 import dev.hearsay.cache.Moment;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -131,7 +132,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         }
 
         private boolean check() {
-            trusted = canTrustReads();
+            trusted = canTrustReads(key);
             return trusted;
         }
 
@@ -236,7 +237,7 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         Moment since = opened != null && HibernateSessions.holdRows() ? opened : call;
         boolean outside = Transactions.current(caches) == null;
         // A future's result may arrive outside the caller's transaction, which can still roll back.
-        if (ended.mayHaveRolledBack() || (outside && transactional != null) || !canTrustReads()) {
+        if (ended.mayHaveRolledBack() || (outside && transactional != null) || !canTrustReads(key)) {
             view().invalidate(key);
         } else if (outside) {
             // The call's own writes are no race, unless its result may be older: from a session, or before a commit's
@@ -399,8 +400,8 @@ final class CacheHandle extends AbstractValueAdaptingCache {
         return Moment.writingAs(CachedCall.writer(), Transactions.ignoringSession(caches, name));
     }
 
-    private boolean canTrustReads() {
-        return Transactions.canTrustReads(caches, manager.allowsUncheckedJpa());
+    private boolean canTrustReads(Object key) {
+        return Transactions.canTrustReads(caches, Objects.hash(name, key), manager.allowsUncheckedJpa());
     }
 
     private void confirm() {

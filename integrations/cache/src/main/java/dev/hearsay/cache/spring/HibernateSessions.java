@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,13 +33,7 @@ final class HibernateSessions {
     /** Null without Spring's support for JPA. */
     private static final @Nullable Class<?> HOLDER = find(() -> type(HibernateCommits.HOLDER));
 
-    /** A session may compare so many rows at first, and so many more for each miss. That keeps a batch's time linear. */
-    private static final int FIRST_ROWS = 20_000;
-
-    private static final int ROWS_PER_MISS = 20;
-
-    /** By session, how many rows it may still compare. */
-    private static final Cache<Object, AtomicLong> CREDITS =
+    private static final Cache<Object, ComparisonBudget> BUDGETS =
             Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
 
     private static final AtomicBoolean READ_ONLY_LOGGED = new AtomicBoolean();
@@ -98,9 +91,15 @@ final class HibernateSessions {
         return anySession(HibernateSessions::holdsRows, true);
     }
 
-    /** Returns true also if a session is too large to be compared at this miss, or has rows without a copy to compare with. */
-    static boolean mayHaveUnsavedChanges(boolean trustsUnreadable) {
-        return anySession(HibernateSessions::mayHaveUnsavedChanges, !trustsUnreadable);
+    /**
+     * Returns true also if a session is too large to be compared at this miss, or has rows without a copy to compare with.
+     *
+     * @param key the hash of the cache's name and the key
+     */
+    static boolean mayHaveUnsavedChanges(int key, boolean trustsUnreadable) {
+        return anySession(
+                (sessions, session) -> !sessions.canAfford(session, key) || sessions.compare(session),
+                !trustsUnreadable);
     }
 
     /** Compares a session of any size, at the expense of its later misses. One of another provider counts as unchanged. */
@@ -188,15 +187,11 @@ final class HibernateSessions {
         return (int) get(rowCount, get(context, session)) > 0;
     }
 
-    private boolean mayHaveUnsavedChanges(Object session) {
-        return !canAfford(session) || compare(session);
-    }
-
     private boolean compare(Object session) {
         Object held = get(context, session);
         int count = (int) get(rowCount, held);
-        if (count > ROWS_PER_MISS) {
-            credit(session).addAndGet(-count);
+        if (count > ComparisonBudget.ROWS_PER_MISS) {
+            budget(session).spend(count);
         }
         try {
             return rows(session).anyMatch(row -> isReadOnly(row) || isUnsaved(row.getKey(), row.getValue(), session))
@@ -209,13 +204,13 @@ final class HibernateSessions {
         }
     }
 
-    private boolean canAfford(Object session) {
-        return (int) get(rowCount, get(context, session)) <= ROWS_PER_MISS
-                || credit(session).addAndGet(ROWS_PER_MISS) > 0;
+    private boolean canAfford(Object session, int key) {
+        int count = (int) get(rowCount, get(context, session));
+        return count <= ComparisonBudget.ROWS_PER_MISS || budget(session).onMiss(key, count);
     }
 
-    private static AtomicLong credit(Object session) {
-        return requireNonNull(CREDITS.get(session, same -> new AtomicLong(FIRST_ROWS)));
+    private static ComparisonBudget budget(Object session) {
+        return requireNonNull(BUDGETS.get(session, _ -> new ComparisonBudget()));
     }
 
     /** Nobody changes the rows of an immutable type. */

@@ -53,9 +53,10 @@ final class Transactions {
      * Returns false if this thread may read what no commit will store: in the callbacks of a transaction that has ended,
      * and in a session with changes that no transaction is going to flush.
      *
+     * @param key the hash of the cache's name and the key
      * @param trustsUnreadable whether the session of another JPA provider counts as unchanged
      */
-    static boolean canTrustReads(ClusterCaches caches, boolean trustsUnreadable) {
+    static boolean canTrustReads(ClusterCaches caches, int key, boolean trustsUnreadable) {
         if (!PRESENT) {
             return true;
         }
@@ -67,7 +68,7 @@ final class Transactions {
             binding.loads = true;
             return true;
         }
-        return !HibernateSessions.mayHaveUnsavedChanges(trustsUnreadable);
+        return !HibernateSessions.mayHaveUnsavedChanges(key, trustsUnreadable);
     }
 
     /** Returns Spring's holders of this thread's JPA sessions. */

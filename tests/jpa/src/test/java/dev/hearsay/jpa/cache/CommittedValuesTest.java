@@ -865,6 +865,29 @@ class CommittedValuesTest {
                 .isBetween(changed ? 0L : 10L, changed ? 0L : 100L);
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "false, true"})
+    void aReportOverALargeSessionFillsTheCacheWithItsFewKeysUnlessARowIsChanged(boolean sync, boolean changed) {
+        Row row = new Row();
+        long first = row.id * 10_000 + 100_000_000;
+        bean(0, JdbcTemplate.class).update("INSERT INTO item (id) SELECT generate_series(?, ?)", first, first + 3999);
+        AtomicInteger loads = new AtomicInteger();
+        Annotation annotation = sync ? Annotation.CACHEABLE_SYNC : Annotation.CACHEABLE;
+
+        bean(0, Transaction.class).read(() -> {
+            List<Item> items = bean(0, Shop.Rows.class)
+                    .entities
+                    .createQuery("FROM Item WHERE id BETWEEN ?1 AND ?1 + 3999 ORDER BY id", Item.class)
+                    .setParameter(1, first)
+                    .getResultList();
+            items.getLast().price = changed ? NEW : OLD;
+            items.forEach(item -> annotation.call.on(annotated(0), row.cache, item.id % 30, loads::incrementAndGet));
+            return 0;
+        });
+
+        assertThat(loads.get()).isBetween(changed ? 4000 : 30, changed ? 4000 : 60);
+    }
+
     /** A call that stores the price which the thread's session has. */
     enum Store {
         LOAD,
