@@ -130,6 +130,10 @@ final class ListenerSubscriptions extends LifecycleStep implements BeanPostProce
         methods.stream().filter(method -> refreshed || method.answers()).forEach(ListenerMethod::start);
     }
 
+    boolean isEmpty() {
+        return listeners.isEmpty();
+    }
+
     /** Gives the other methods their events; see {@link StartGates}. */
     void onRefreshed() {
         refreshed = true;

@@ -12,6 +12,9 @@ public interface JobOffers {
     /** Announces that this member runs the job, until the result is closed. Equal texts name the same job. */
     Subscription offer(String job);
 
+    /** Returns whether a job or a leader is registered at this member, even one that does not run yet. */
+    boolean hasJobs();
+
     /**
      * Notes that this member's scheduler has taken care of a run of a job that it offers.
      *

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,9 @@ public final class NodeJobOffers implements JobOffers, Feature {
 
     private final FeatureContext context;
     private final Set<Offer> offers = new LinkedHashSet<>();
+
+    /** Also has those that are not open yet. Any thread. */
+    private final Set<Offer> registered = ConcurrentHashMap.newKeySet();
 
     /** A serving member for each job that one offers. Null if it has to be found again. */
     private @Nullable Map<Long, String> servers;
@@ -86,6 +90,7 @@ public final class NodeJobOffers implements JobOffers, Feature {
         }
 
         void close() {
+            registered.remove(this);
             if (offers.remove(this)) {
                 writeAfter(WRITE_AFTER);
             }
@@ -103,7 +108,9 @@ public final class NodeJobOffers implements JobOffers, Feature {
 
     /** Returns an offer that is not open yet. Any thread. */
     Offer prepare(String job) {
-        return new Offer(hash(job));
+        Offer offer = new Offer(hash(job));
+        registered.add(offer);
+        return offer;
     }
 
     private static long hash(String job) {
@@ -134,6 +141,11 @@ public final class NodeJobOffers implements JobOffers, Feature {
             offer.open(() -> {});
         });
         return () -> context.loop().command(offer::close);
+    }
+
+    @Override
+    public boolean hasJobs() {
+        return !registered.isEmpty();
     }
 
     @Override

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.internal.OwnedKeys;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
@@ -36,7 +37,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** All partition maps of one node. Runs on the loop, unless stated otherwise. */
-public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
+public final class NodePartitions implements Partitions.Lifecycle, OwnedKeys, HandsOver {
     final Counters<HandoffLog.Count> counters = new Counters<>("hearsay.", HandoffLog.Count.class);
     final OpenRequests openRequests;
 
@@ -87,6 +88,11 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     /** Registers what every member does for the handoffs of others, even if it has no partitions. Any thread. */
     public static void assist(FeatureContext context, Requests requests) {
         requests.register(HandoffRelays.RELAY, request -> HandoffRelays.relay(context, request.payload()));
+    }
+
+    @Override
+    public boolean hasOwner() {
+        return open.stream().anyMatch(partitions -> partitions.handoff() != null);
     }
 
     /** Returns whether the application keeps this node from acquiring partitions. Any thread. */
