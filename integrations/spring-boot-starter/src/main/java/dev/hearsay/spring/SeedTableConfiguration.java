@@ -7,15 +7,14 @@ import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Condition;
-import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.core.env.Environment;
 
 /** Turns {@code hearsay.seeds=jdbc} into a {@link SeedSource} bean. */
 @Configuration(proxyBeanMethods = false)
@@ -40,13 +39,15 @@ final class SeedTableConfiguration {
         return JdbcSeeds.of(database, label.isEmpty() ? "default" : label);
     }
 
-    static final class Wanted implements Condition {
+    @Bean
+    static BeanFactoryPostProcessor hearsaySeedTableCondition(Environment environment) {
+        return new Wanted().removing(environment, BEAN);
+    }
+
+    static final class Wanted extends DeployedCondition {
         @Override
-        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            return Binder.get(context.getEnvironment())
-                    .bind("hearsay.seeds", Bindable.listOf(String.class))
-                    .orElse(List.of())
-                    .stream()
+        boolean isWanted(Environment environment) {
+            return Binder.get(environment).bind("hearsay.seeds", Bindable.listOf(String.class)).orElse(List.of()).stream()
                     .anyMatch(SeedTableConfiguration::namesTable);
         }
     }

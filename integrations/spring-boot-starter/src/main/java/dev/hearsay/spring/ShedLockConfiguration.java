@@ -3,18 +3,16 @@ package dev.hearsay.spring;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.internal.RealMember;
 import net.javacrumbs.shedlock.core.LockProvider;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Condition;
-import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
-import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** Provides ShedLock's {@link LockProvider} if the application has none, and names voters or asks for it. */
 @Configuration(proxyBeanMethods = false)
@@ -40,11 +38,16 @@ final class ShedLockConfiguration {
         return new HearsayLockProvider(cluster, properties, names, scheduled, shutdown);
     }
 
-    static final class Wanted implements Condition {
+    @Bean
+    static BeanFactoryPostProcessor hearsayLockProviderCondition(Environment environment) {
+        return new Wanted().removing(environment, "hearsayScheduledLocks", "hearsayLockProvider");
+    }
+
+    static final class Wanted extends DeployedCondition {
         @Override
-        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            Binder binder = Binder.get(context.getEnvironment());
-            return !context.getEnvironment().getProperty("hearsay.shedlock", "").isBlank()
+        boolean isWanted(Environment environment) {
+            Binder binder = Binder.get(environment);
+            return !environment.getProperty("hearsay.shedlock", "").isBlank()
                     || binder.bind("hearsay.voters", Bindable.listOf(String.class))
                             .map(voters -> !voters.isEmpty())
                             .orElse(false);
