@@ -30,13 +30,14 @@ import org.springframework.core.env.Environment;
 @Import({
     ListenerConfiguration.class,
     JobStart.class,
+    KeepAlive.class,
     ShedLockConfiguration.class,
     LockProviderCheck.class,
     SeedTableConfiguration.class
 })
 public final class HearsayAutoConfiguration {
     HearsayAutoConfiguration(Environment environment) {
-        new UnknownProperties().refuse(environment);
+        new UnknownProperties().check(environment);
     }
 
     @Bean

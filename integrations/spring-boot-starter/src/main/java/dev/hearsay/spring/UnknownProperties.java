@@ -1,9 +1,12 @@
 package dev.hearsay.spring;
 
+import dev.hearsay.node.text.MistypedVariables;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
@@ -14,7 +17,7 @@ import org.springframework.boot.context.properties.source.IterableConfigurationP
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/** Refuses misspelt properties. Boot's {@code ignoreUnknownFields} cannot exempt the cache's prefix, and prints values. */
+/** Refuses misspelt properties, and warns of misspelt variables. Boot's {@code ignoreUnknownFields} cannot exempt the cache's prefix, and prints values. */
 final class UnknownProperties {
     private static final Logger log = LoggerFactory.getLogger(UnknownProperties.class);
     private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of("hearsay");
@@ -37,17 +40,39 @@ final class UnknownProperties {
         }
     }
 
-    void refuse(Environment environment) {
+    void check(Environment environment) {
         for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
-            // Kubernetes and the agent's command line have variables that begin with HEARSAY_.
-            if (source instanceof IterableConfigurationPropertySource names
-                    && !(source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource)) {
+            if (source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource variables) {
+                warn(variables.getPropertyNames());
+            } else if (source instanceof IterableConfigurationPropertySource names) {
                 names.stream()
                         .filter(PREFIX::isAncestorOf)
                         .filter(name -> !isKnown(name))
                         .forEach(this::refuse);
             }
         }
+    }
+
+    private void warn(String[] variables) {
+        List<String> settings = known.keySet().stream()
+                .map(name -> variable(name.toString()) + (known.get(name) == Map.class ? "_" : ""))
+                .toList();
+        List<String> unread = Stream.of(variables)
+                .filter(name -> variable(name).startsWith("HEARSAY_") && !isRead(variable(name)))
+                .toList();
+        MistypedVariables.warnings(unread, settings).forEach(log::warn);
+    }
+
+    /** Boot reads {@code join-timeout} from {@code JOINTIMEOUT} and from {@code JOIN_TIMEOUT}, and a list also from {@code SEEDS_0}. */
+    private boolean isRead(String variable) {
+        return known.entrySet().stream().anyMatch(each -> {
+            String keys = each.getValue() == Map.class ? "(_.*)?" : each.getValue() == List.class ? "(_\\d+_?)?" : "";
+            return variable.matches(variable(each.getKey().toString().replace("-", "-?")) + keys);
+        });
+    }
+
+    private static String variable(String property) {
+        return property.toUpperCase(Locale.ROOT).replaceAll("[.-]", "_");
     }
 
     private void refuse(ConfigurationPropertyName name) {

@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.net.host.EnvironmentVariable;
 import dev.hearsay.wire.WireConfig;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +47,17 @@ class EnvironmentTest {
             assertEquals("mine", pod.self().name());
             assertEquals(Map.of(), pod.self().tags());
         }
+    }
+
+    @Test
+    void only_variables_that_are_one_letter_away_get_a_warning() {
+        Map<String, String> variables = Map.of(
+                "HEARSAY_SEED", "a", "HEARSAY_TAG_ZONE", "a", "HEARSAY_SEEDS", "a", "HEARSAY_PORT", "a", "SEEDS", "a");
+        assertEquals(
+                List.of(
+                        "The variable HEARSAY_SEED has no effect. Did you mean HEARSAY_SEEDS?",
+                        "The variable HEARSAY_TAG_ZONE has no effect. Did you mean HEARSAY_TAGS_ZONE?"),
+                EnvironmentVariable.mistyped(variables));
     }
 
     @ParameterizedTest

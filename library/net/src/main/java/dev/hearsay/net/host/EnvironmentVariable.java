@@ -1,10 +1,12 @@
 package dev.hearsay.net.host;
 
+import dev.hearsay.node.text.MistypedVariables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A setting from the environment. The names are those that Spring Boot derives from the starter's properties, so one pod
@@ -53,6 +55,18 @@ public record EnvironmentVariable(Kind kind, String name, String value) {
             }
         });
         return found;
+    }
+
+    /** Returns a warning for each variable that is one letter away from a setting. */
+    public static List<String> mistyped(Map<String, String> environment) {
+        List<String> unread = environment.keySet().stream()
+                .filter(name -> name.startsWith(PREFIX) && Stream.of(Kind.values()).noneMatch(kind -> kind.matches(name)))
+                .toList();
+        return MistypedVariables.warnings(
+                unread,
+                Stream.of(Kind.values())
+                        .map(kind -> kind == Kind.TAGS ? TAG_PREFIX : PREFIX + kind)
+                        .toList());
     }
 
     /** Returns the key of a tag, as Spring Boot reads it: in lower case, with dots for underscores. */

@@ -21,7 +21,7 @@ public final class NearestWord {
     }
 
     /** How many letters to change, add or drop (Levenshtein), without regard to case. */
-    private static int distance(String one, String other) {
+    static int distance(String one, String other) {
         int[] row = new int[other.length() + 1];
         for (int j = 0; j <= other.length(); j++) {
             row[j] = j;
