@@ -339,6 +339,7 @@ public final class Hearsay {
                     throw new IllegalArgumentException(variable.name() + ": " + e.getMessage(), e);
                 }
             }
+            EnvironmentVariable.mistyped(variables).forEach(Builder::warn);
             return this;
         }
 

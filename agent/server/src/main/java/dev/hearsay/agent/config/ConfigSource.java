@@ -83,6 +83,7 @@ public final class ConfigSource {
         Mistakes mistakes = new Mistakes();
         SettingsBuilder settings = new SettingsBuilder(mistakes);
         variables().forEach(settings::take);
+        EnvironmentVariable.mistyped(environment).forEach(mistakes::warn);
         ConsulAddresses addresses = new ConsulAddresses(mistakes);
         List<Path> skipped = new ArrayList<>();
         List<RawValue> defaultToken = new ArrayList<>();

@@ -44,6 +44,15 @@ class EnvironmentSettingsTest {
     }
 
     @Test
+    void a_mistyped_variable_gets_a_warning() throws Exception {
+        assertEquals(
+                List.of("The variable HEARSAY_SEED has no effect. Did you mean HEARSAY_SEEDS?"),
+                new ConfigSource(List.of(), ON, Map.of("HEARSAY_SEED", "gossip"))
+                        .read()
+                        .warnings());
+    }
+
+    @Test
     void an_empty_key_does_not_turn_encryption_off() {
         ConfigSource source = new ConfigSource(List.of(), ON, Map.of("HEARSAY_ENCRYPT", "\n"));
         assertEquals(
