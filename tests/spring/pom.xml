@@ -89,6 +89,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-webmvc-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -125,7 +130,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <test>ListenerCallsTest,StrictJsonTest</test>
+              <test>ListenerCallsTest,StrictJsonTest,ValuesTest</test>
               <reportNameSuffix>jackson-2</reportNameSuffix>
               <classpathDependencyExcludes>org.springframework.boot:spring-boot-jackson,tools.jackson.core:*</classpathDependencyExcludes>
               <additionalClasspathDependencies>
