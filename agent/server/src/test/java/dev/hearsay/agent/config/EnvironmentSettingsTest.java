@@ -46,7 +46,7 @@ class EnvironmentSettingsTest {
     @Test
     void a_mistyped_variable_gets_a_warning() throws Exception {
         assertEquals(
-                List.of("The variable HEARSAY_SEED has no effect. Did you mean HEARSAY_SEEDS?"),
+                List.of("Warning: The variable HEARSAY_SEED has no effect. Did you mean HEARSAY_SEEDS?"),
                 new ConfigSource(List.of(), ON, Map.of("HEARSAY_SEED", "gossip"))
                         .read()
                         .warnings());
