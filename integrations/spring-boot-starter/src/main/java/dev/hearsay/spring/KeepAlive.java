@@ -34,6 +34,7 @@ final class KeepAlive implements ApplicationListener<ApplicationReadyEvent> {
     public void onApplicationEvent(ApplicationReadyEvent event) {
         if (event.getApplicationContext().equals(context)
                 && !TestIsolation.isApplied(context.getEnvironment())
+                && !MockedMember.isMock(cluster)
                 && Binder.get(context.getEnvironment())
                         .bind("spring.main.keep-alive", Boolean.class)
                         .orElse(true)) {

@@ -16,6 +16,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
     DataSourceAutoConfiguration.class,
     DataSourceInitializationAutoConfiguration.class
 })
+@SuppressWarnings("PrivateConstructorForUtilityClass") // The generated code calls the constructor.
 class AheadOfTimeApplication {
     public static void main(String[] arguments) {
         try (var context = SpringApplication.run(AheadOfTimeApplication.class, arguments)) {

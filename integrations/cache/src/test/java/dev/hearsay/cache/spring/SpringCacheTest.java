@@ -255,9 +255,9 @@ class SpringCacheTest {
         HearsayCacheManager manager = contexts.get(1).getBean(HearsayCacheManager.class);
         long unconfirmed = manager.unconfirmedWrites();
         CompletableFuture<Long> stale = new CompletableFuture<>();
-        Supplier<String> writes = () -> String.valueOf(stale.complete(IntStream.range(0, 100)
+        Runnable writes = () -> stale.complete(IntStream.range(0, 100)
                 .filter(price -> two.save(kind, price) != one.find(kind))
-                .count()));
+                .count());
 
         try (var _ = callBack(contexts.get(1).getBean(Cluster.class), kind, writes)) {
             assertEquals(0, stale.get(60, TimeUnit.SECONDS));
@@ -266,21 +266,25 @@ class SpringCacheTest {
     }
 
     /** Has the member run the work once, in a callback of that kind. */
-    private static AutoCloseable callBack(Cluster member, String kind, Supplier<String> work) {
+    private static AutoCloseable callBack(Cluster member, String kind, Runnable work) {
+        Supplier<String> reply = () -> {
+            work.run();
+            return "";
+        };
         RequestType<String, String> type = RequestType.of(kind, Codec.TEXT, Codec.TEXT);
         return switch (kind) {
-            case "event" -> after(member.onUserEvent(_ -> work.get()), _ -> member.event(kind, new byte[0]));
+            case "event" -> after(member.onUserEvent(_ -> work.run()), _ -> member.event(kind, new byte[0]));
             case "topic" ->
-                after(member.topic(kind).subscribe(_ -> work.get()), _ -> member.topic(kind).publish(new byte[0]));
+                after(member.topic(kind).subscribe(_ -> work.run()), _ -> member.topic(kind).publish(new byte[0]));
             case "request" ->
-                after(member.onRequest(type, _ -> work.get()), _ -> member.request(member.self().name(), type, ""));
+                after(member.onRequest(type, _ -> reply.get()), _ -> member.request(member.self().name(), type, ""));
             case "entity" ->
                 after(
                         member.entities(kind, key -> key)
-                                .onRequest(type, (_, _) -> work.get())
+                                .onRequest(type, (_, _) -> reply.get())
                                 .build(),
                         entities -> entities.request("key", type, ""));
-            default -> member.leases().withClaims().every(kind, ofHours(1), _ -> work.get());
+            default -> member.leases().withClaims().every(kind, ofHours(1), _ -> work.run());
         };
     }
 
