@@ -9,12 +9,10 @@ import java.util.regex.Pattern;
  *
  * @param maven a dependency, for a pom
  * @param gradle the same, for a build script
- * @param program a class with a {@code main}
+ * @param program a compact source file
  * @param printed the lines that the README shows below it, in the order of the alphabet
  */
 record Snippet(String maven, String gradle, String program, List<String> printed) {
-    private static final Pattern MAIN_CLASS = Pattern.compile("public class (\\w+)");
-
     static Snippet of(String readme) {
         return new Snippet(
                 first("(?ms)^```xml\n(.*?)^```$", readme),
@@ -23,8 +21,9 @@ record Snippet(String maven, String gradle, String program, List<String> printed
                 sorted(first("(?ms)^```java\n.*?^```text\n(.*?)^```$", readme)));
     }
 
+    /** The class of a compact source file is named after the file. */
     String mainClass() {
-        return first(MAIN_CLASS.pattern(), program);
+        return "Starts";
     }
 
     /** The same at another address, as the one that it names may be in use. */

@@ -16,7 +16,7 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
 /**
- * A complete program in a document: a {@code java} block with imports and a {@code main} method. The next {@code text} block shows its
+ * A complete program in a document: a {@code java} block with imports and a {@code main} method, as a public class or a compact source file. The next {@code text} block shows its
  * output, and the {@code sh} blocks in between say how to run it. The line {@code <!-- compile only: REASON -->} above the program
  * exempts it from running.
  *
@@ -46,7 +46,7 @@ record ManualProgram(
         for (MatchResult block : BLOCK.matcher(page.content()).results().toList()) {
             String language = block.group(2);
             String text = block.group(3);
-            if (language.equals("java") && text.contains("import ") && text.contains("static void main(")) {
+            if (language.equals("java") && text.contains("import ") && text.contains("void main(")) {
                 int line = (int) page.content()
                                 .substring(0, block.start(3))
                                 .lines()
@@ -87,12 +87,22 @@ record ManualProgram(
                 errors::toString);
     }
 
+    /** A compact source file has no name of its own. */
     String name() {
         return CLASS.matcher(source)
                 .results()
                 .findFirst()
-                .orElseThrow(() -> new AssertionError(this + " has no public class"))
-                .group(1);
+                .map(found -> found.group(1))
+                .orElse("Compact" + id);
+    }
+
+    /** A compact source file cannot have a package. */
+    private boolean isCompact() {
+        return !CLASS.matcher(source).find();
+    }
+
+    String mainClass() {
+        return isCompact() ? name() : packageName() + "." + name();
     }
 
     String packageName() {
@@ -116,7 +126,8 @@ record ManualProgram(
                 URI.create("string:///" + page + "/" + name() + ".java"), JavaFileObject.Kind.SOURCE) {
             @Override
             public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-                return "package " + packageName() + ";" + "\n".repeat(line - 1)
+                return (isCompact() ? "" : "package " + packageName() + ";")
+                        + "\n".repeat(line - 1)
                         + withOwnAddress(source).replaceFirst("(?m)^ *package .*;", "");
             }
         };

@@ -54,7 +54,7 @@ final class ProgramRun {
         boolean startsMember = setup.contains("Hearsay.builder") || setup.contains("SpringApplication");
         check(!startsMember || (setup.matches("(?is).*bind.*") && namesLoopback(setup)), "must bind to 127.0.0.1");
         Files.writeString(
-                folder().resolve("application.properties"),
+                Files.createDirectories(folder()).resolve("application.properties"),
                 program.withOwnAddress(String.join("\n", program.properties())));
         try {
             for (String command : program.commands()) {
@@ -92,8 +92,8 @@ final class ProgramRun {
     /** Keeps the variables and arguments of commands such as {@code PORT=1 java -cp x.jar Web.java a} and {@code java -jar web.jar a}. */
     private List<String> launches() {
         Pattern launch = Pattern.compile(
-                "((?:\\w+=\\S* +)*)java (?:.* )?(?:-jar \\S+|" + program.name() + "(?:\\.java)?)( [^&#]*|$).*");
-        String main = JAVA + program.packageName() + "." + program.name();
+                "((?:\\w+=\\S* +)*)java (?:.* )?(?:-jar \\S+|\\w+\\.java|" + program.name() + ")( [^&#]*|$).*");
+        String main = JAVA + program.mainClass();
         List<String> launches = program.commands().stream()
                 .map(launch::matcher)
                 .filter(Matcher::matches)

@@ -13,7 +13,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The first code a newcomer copies compiles: a whole class as it stands, statements with the imports that an editor would add. */
+/** The first code a newcomer copies compiles: a whole program as it stands, statements with the imports that an editor would add. */
 class ReadmeTest {
     @TempDir
     Path folder;
@@ -31,7 +31,7 @@ class ReadmeTest {
     }
 
     private String errors(String example) {
-        return example.contains("public class ") ? compile(example) : compile(inMain(example));
+        return example.contains("void main(") ? compile(example) : compile(inMain(example));
     }
 
     private static String inMain(String statements) {
@@ -40,9 +40,8 @@ class ReadmeTest {
     }
 
     private String compile(String program) {
-        String name = program.replaceFirst("(?s).*?\\bclass (\\w+).*", "$1");
         SimpleJavaFileObject source =
-                new SimpleJavaFileObject(URI.create("string:///" + name + ".java"), SimpleJavaFileObject.Kind.SOURCE) {
+                new SimpleJavaFileObject(URI.create("string:///Example.java"), SimpleJavaFileObject.Kind.SOURCE) {
                     @Override
                     public CharSequence getCharContent(boolean ignoreEncodingErrors) {
                         return program;
