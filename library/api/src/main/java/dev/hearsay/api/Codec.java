@@ -38,7 +38,7 @@ public interface Codec<V> {
         }
     };
 
-    /** Returns the bytes of a value. Equal elements of a set must have equal bytes. */
+    /** Returns the bytes of a value. Equal elements of a set must have equal bytes, apart from the order within JSON. */
     byte[] encode(V value);
 
     /**
@@ -68,6 +68,7 @@ public interface Codec<V> {
      * such as one with the {@code @JsonNaming} of Jackson 2. Because the two versions name the property of {@code getURL()} differently,
      * it writes both {@code url} and {@code URL}.
      *
+     * @throws IllegalArgumentException if the type, or that of a field, is sealed and has no type information such as {@code @JsonTypeInfo}
      * @throws IllegalStateException without Jackson 3. The message shows the mapper for an application that has Jackson 2.
      */
     static <V> Codec<V> json(Class<V> type) {
@@ -75,11 +76,13 @@ public interface Codec<V> {
     }
 
     /**
-     * Returns a codec for JSON that uses the application's mapper, without changing it.
+     * Returns a codec for JSON that uses the application's mapper, without changing it. A time keeps its offset, unless the mapper has a
+     * time zone of its own.
      *
      * @param mapper an {@code ObjectMapper} of Jackson 2 or 3
      * @param type the class of the values, or a generic type such as {@code new TypeReference<List<Order>>() {}.getType()}
-     * @throws IllegalArgumentException if the mapper is something else
+     * @throws IllegalArgumentException if the mapper is something else, or could not tell the subtypes of a sealed type apart. A mapper
+     *     of Jackson 2 may still get settings, so there the codec's first use finds that out
      */
     static <V> Codec<V> json(Object mapper, Type type) {
         return JacksonCodec.of(requireNonNull(mapper, "mapper is null"), requireNonNull(type, "type is null"));
