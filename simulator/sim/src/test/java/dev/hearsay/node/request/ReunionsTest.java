@@ -100,22 +100,21 @@ class ReunionsTest {
         assertEquals(sent, heard);
     }
 
-    @Seeded(3)
+    @Seeded(8)
     void noticeAfterASplitLeavesTheCallersWindowFree(long seed) {
-        int window = 32;
-        try (var clusters = SimulatedClusters.of(3)
+        try (var clusters = SimulatedClusters.of(4)
                 .seed(seed)
-                .messages(MessageConfig.DEFAULTS.withMaxRequestsInFlight(window))
-                .together()
+                .seeds(0, 1, 2)
+                .messages(MessageConfig.DEFAULTS.withMaxRequestsInFlight(1))
                 .start()) {
-            clusters.cluster(1).onRequest(LIMIT, request -> request.payload());
-            clusters.isolate(1).run(ofSeconds(60)).heal().run(ofSeconds(240));
+            clusters.run(ofSeconds(20)).isolate(2).run(ofSeconds(40)).heal();
+            clusters.cluster(2).onRequest(LIMIT, request -> request.payload());
+            clusters.run(ofMinutes(4));
 
-            for (int caller : new int[] {0, 2}) {
-                IntStream.range(0, window)
-                        .mapToObj(_ -> clusters.cluster(caller).request("n1", LIMIT, "tea"))
-                        .toList()
-                        .forEach(reply -> assertEquals("tea", reply.join()));
+            for (int caller : new int[] {0, 1, 3}) {
+                var reply = clusters.cluster(caller).request("n2", LIMIT, "tea");
+                clusters.run(ofSeconds(12));
+                assertEquals("tea", reply.join());
             }
         }
     }
