@@ -23,6 +23,7 @@ import dev.hearsay.core.membership.NodeContext;
 import dev.hearsay.core.membership.SummedTable;
 import dev.hearsay.core.state.Quarantine.Reason;
 import dev.hearsay.core.state.merge.Merging;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -159,6 +160,29 @@ public class AdmissionTest {
                 assertThrows(IllegalArgumentException.class, () -> state.write(write, 0, new Silent()));
         assertEquals(message, refused.getMessage());
         assertTrue(state.entries().isEmpty());
+    }
+
+    static Stream<Write> withHugeNames() {
+        String name = "n".repeat(10_000_000);
+        return Stream.of(
+                new Write.CounterAdd(name, 1, 0),
+                new Write.CounterAdd(name, 1, 1000),
+                new Write.MapPut(name, KEY, VALUE, 0),
+                new Write.SetAdd(name, KEY, 0),
+                new Write.RegisterSet(name, VALUE, 0));
+    }
+
+    /** Copies of such a name would exhaust a small heap on the loop, which closes the member. */
+    @ParameterizedTest(name = "{index}")
+    @MethodSource("withHugeNames")
+    void a_huge_name_is_refused_before_it_is_copied(Write write) {
+        SharedState state = state(StateConfig.DEFAULTS);
+        var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+
+        assertThrows(IllegalArgumentException.class, () -> state.write(write, 0, new Silent()));
+
+        assertTrue(threads.getCurrentThreadAllocatedBytes() - before < 5_000_000);
     }
 
     @Test

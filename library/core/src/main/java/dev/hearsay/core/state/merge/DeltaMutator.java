@@ -11,7 +11,6 @@ import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +56,11 @@ public final class DeltaMutator {
             }
             case Write.SetAdd add -> List.of(added(add));
             case Write.SetRemove remove -> deletions(id(StateKind.SET, remove.set(), remove.element(), 0), 0);
-            case Write.CounterAdd add -> add.ttlMillis() == 0 ? counted(add) : prolonging(add);
+            case Write.CounterAdd add -> {
+                // The search for the counter's shares copies its name.
+                checkName(StateKind.COUNTER, add.counter());
+                yield add.ttlMillis() == 0 ? counted(add) : prolonging(add);
+            }
             case Write.RegisterSet set -> {
                 EntryId id = id(StateKind.REGISTER, set.register(), Bytes.EMPTY, context.replica());
                 List<Entry> entries = deletions(id, context.replica());
@@ -266,15 +269,18 @@ public final class DeltaMutator {
         return merging.rank(Entry.of(id, stamp(), context.replica(), expires, value));
     }
 
-    /** Returns an id, after checking its name and key. */
+    /** Returns an id, after checking its name and key. It copies neither before that, because they may have any length. */
     static EntryId id(int kind, String collection, Bytes key, long owner) {
-        byte[] utf8 = collection.getBytes(StandardCharsets.UTF_8);
-        int bytes = utf8.length;
-        // UTF-8 cannot encode half a surrogate pair, so other members would receive a name that does not match the
-        // hash.
-        if (!new String(utf8, StandardCharsets.UTF_8).equals(collection)) {
-            throw new IllegalArgumentException(
-                    "name of a " + StateKind.text(kind) + " has half a surrogate pair, which UTF-8 cannot encode");
+        long bytes = 0;
+        for (int at = 0; at < collection.length(); ) {
+            int point = collection.codePointAt(at);
+            // Other members would receive a name that does not match the hash.
+            if (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {
+                throw new IllegalArgumentException(
+                        "name of a " + StateKind.text(kind) + " has half a surrogate pair, which UTF-8 cannot encode");
+            }
+            bytes += point < 0x80 ? 1 : point < 0x800 ? 2 : point < 0x10000 ? 3 : 4;
+            at += Character.charCount(point);
         }
         if (bytes == 0 || bytes > EntryId.MAX_COLLECTION_BYTES || collection.indexOf('\0') >= 0) {
             throw new IllegalArgumentException("name of a " + StateKind.text(kind) + " has " + bytes
