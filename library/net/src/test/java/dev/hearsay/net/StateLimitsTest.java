@@ -92,6 +92,7 @@ class StateLimitsTest {
                 "true", Filler.class, directory.resolve("state").toString(), "" + valueBytes, "" + secondsToLive);
 
         assertTrue(said.contains("HearsayStateException: the shared state is full"), said);
+        assertTrue(said.contains("facts: the shared state is full"), said);
         assertTrue(said.contains("all are read again"), said);
     }
 
@@ -120,10 +121,22 @@ class StateLimitsTest {
                     } catch (CompletionException e) {
                         if (!(e.getCause() instanceof StateOverrun)) {
                             System.out.println(e.getCause());
+                            fillReserve(node, valueBytes);
                             return map(node).size();
                         }
                     }
                 }
+            }
+        }
+
+        /** Facts can take more room above the limits than other members' writes. */
+        private static void fillReserve(Cluster node, int valueBytes) {
+            try {
+                for (int key = 0; ; key++) {
+                    node.state().fact("f" + key, new byte[valueBytes]).join();
+                }
+            } catch (CompletionException e) {
+                System.out.println("facts: " + e.getCause().getMessage());
             }
         }
     }

@@ -46,6 +46,11 @@ final class StateChecker {
         }
     };
 
+    /** Writes in flight and facts may exceed the limits by a quarter. */
+    private static final int MOST_ENTRIES = CONFIG.maxEntries() * 5 / 4;
+
+    private static final long MOST_BYTES = CONFIG.maxBytes() * 5 / 4;
+
     /** A node's own facts are written again whether there is room or not: those of the three keys. */
     private static final int OWN_FACTS = 4;
 
@@ -72,8 +77,8 @@ final class StateChecker {
         require(sum == state.sum(), "another sum than that of the entries: ", state.sum());
         require(live == vitals.live(), "live entries: ", vitals);
         require(vitals.entries() == state.entries().size(), "entries: ", vitals);
-        require(vitals.entries() <= CONFIG.maxEntries() + OWN_FACTS, "more entries than the bound: ", vitals);
-        require(vitals.bytes() <= CONFIG.maxBytes() + OWN_BYTES, "more bytes than the bound: ", vitals);
+        require(vitals.entries() <= MOST_ENTRIES + OWN_FACTS, "more entries than the bound: ", vitals);
+        require(vitals.bytes() <= MOST_BYTES + OWN_BYTES, "more bytes than the bound: ", vitals);
         require(vitals.telling() <= MOST_TOLD && vitals.wanted() <= MOST_WANTED, "queues: ", vitals);
         require(vitals.backlog() >= 0, "a backlog below nothing: ", vitals);
         List<Quarantine.Quarantined> kept = state.quarantine().kept();
@@ -144,7 +149,7 @@ final class StateChecker {
             return compound.parts().stream().mapToInt(StateChecker::events).sum();
         }
         return message instanceof Message.State state
-                ? (1 + items(state.frame())) * (2 * OWN_FACTS) + CONFIG.maxEntries() + OWN_FACTS
+                ? (1 + items(state.frame())) * (2 * OWN_FACTS) + MOST_ENTRIES + OWN_FACTS
                 : 0;
     }
 

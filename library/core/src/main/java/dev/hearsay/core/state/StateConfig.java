@@ -22,9 +22,9 @@ import java.time.Duration;
  * @param bytesPerSecond the most bytes of entries that this member sends in all. The default, {@link #UNCAPPED},
  *     lets bulk writes go as fast as the link carries them, and gives gossip 8 MiB
  * @param peerBytesPerSecond the most bytes of entries that one member gets on request; default 4 MiB
- * @param maxEntries how many entries there may be, tombstones included; default 1,000,000. Facts may exceed this
- *     and {@code maxBytes} by a tenth. A member on real sockets
- *     lowers that default to one for each KiB of heap
+ * @param maxEntries how many entries there may be, tombstones included; default 1,000,000. Other members' writes may
+ *     exceed this and {@code maxBytes} by a tenth, and facts by a fifth. A member on real sockets lowers that default to
+ *     one for each KiB of heap
  * @param maxBytes how many bytes all entries may take in memory; default 256 MiB. A member on real sockets lowers that
  *     default to a third of the heap
  * @param maxValueBytes longest value of an entry, at most {@value #MOST_VALUE_BYTES}, default 65,536. What does not fit

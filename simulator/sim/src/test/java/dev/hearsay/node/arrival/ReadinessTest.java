@@ -238,7 +238,8 @@ class ReadinessTest implements OneSeed {
         fill(1, "b");
         clusters.await(start(1, "n0"), ofSeconds(30));
         assertEquals("1", clusters.cluster(1).stats().get("hearsay.condition_state_full"));
-        assertReadyWithData(2, start(2, "n0"), ofSeconds(30));
+        int keys = clusters.await(start(2, "n0").thenApply(none -> map(2).size()), ofSeconds(30));
+        assertEquals(KEYS + KEYS / 10, keys);
         clusters.crash(0).crash(1).crash(2).restart(0);
         clusters.restart(1);
         clusters.await(CompletableFuture.allOf(start(0, "n1"), start(1, "n0")), ofSeconds(30));

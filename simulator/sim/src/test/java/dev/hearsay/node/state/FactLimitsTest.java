@@ -28,7 +28,7 @@ class FactLimitsTest {
     @Seeded
     void factsThatFillTheStateLeaveRoomForServices(long seed) {
         start(SimulatedClusters.of(1).seed(seed).state(StateConfig.DEFAULTS.with(config -> config.maxEntries = 200)));
-        assertEquals(219, fillWithFacts(), "a tenth more, less the entry that names the process");
+        assertEquals(239, fillWithFacts(), "a fifth more, less the entry that names the process");
         assertTrue(succeeds(member.services().register(Service.of("auctions", 8080))));
     }
 

@@ -12,7 +12,6 @@ import dev.hearsay.core.state.Quarantine;
 import dev.hearsay.core.state.Quarantine.Reason;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateKind;
-import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.table.StateTable;
 import java.util.Collection;
 import java.util.List;
@@ -43,8 +42,17 @@ public final class Merging {
     /** No clock shows this stamp, two million years from now. Below it, a rank cannot overflow. */
     static final long MAX_STAMP = Long.MAX_VALUE / 2;
 
-    /** Facts may exceed the limits by a tenth. A guess. */
-    private static final int RESERVE_DIVISOR = 10;
+    /**
+     * By how many percent of the limits other members' data may exceed them. Members take their last room at the same
+     * time, and each must then still take the others' writes. A guess, like the next two.
+     */
+    private static final int IN_FLIGHT_PERCENT = 10;
+
+    /** Facts carry services, and have a reserve above that. */
+    private static final int FACTS_PERCENT = 20;
+
+    /** Hearsay's own facts have one that the application's cannot take. */
+    private static final int OWN_FACTS_PERCENT = 25;
 
     private final StateConfig config;
     private final StateTable table;
@@ -217,46 +225,36 @@ public final class Merging {
     }
 
     /**
-     * Returns whether there is no room for the entry in place of {@code known}. Facts, which carry services, have a reserve
-     * above the limits. They do not count against the data of others, which was admitted before they came.
+     * Returns whether there is no room for the entry in place of {@code known}. Facts do not count against the data of
+     * others, which was admitted before they came.
      *
      * @param own whether this node is about to write it
      */
     public boolean full(Entry entry, @Nullable Entry known, boolean own) {
-        // Hearsay's own facts get half as much again, which the application's facts cannot take.
-        boolean ofHearsay = entry.id().kind() == StateKind.FACT
-                && OwnFacts.Group.of(entry.id().key()) != OwnFacts.Group.APPLICATION;
-        int entries = config.maxEntries() / RESERVE_DIVISOR;
-        long bytes = config.maxBytes() / RESERVE_DIVISOR;
-        if (exceeds(entry, known, ofHearsay ? entries + entries / 2 : entries, ofHearsay ? bytes + bytes / 2 : bytes)) {
-            return true;
+        if (entry.id().kind() == StateKind.FACT) {
+            boolean ofApplication = OwnFacts.Group.of(entry.id().key()) == OwnFacts.Group.APPLICATION;
+            return exceeds(entry, known, ofApplication ? FACTS_PERCENT : OWN_FACTS_PERCENT, 0, 0);
         }
         // A tombstone can be a few bytes larger than the version that it deletes.
-        return entry.id().kind() != StateKind.FACT
-                && !(entry.deleted() && known != null)
-                && exceeds(entry, known, own ? 0 : table.facts(), own ? 0 : table.factBytes())
-                && (own || !fitsAsReplacement(entry, known));
+        if (entry.deleted() && known != null) {
+            return exceeds(entry, known, FACTS_PERCENT, 0, 0);
+        }
+        return own
+                ? exceeds(entry, known, 0, 0, 0)
+                : exceeds(entry, known, FACTS_PERCENT, 0, 0)
+                        || exceeds(entry, known, IN_FLIGHT_PERCENT, table.facts(), table.factBytes());
     }
 
-    /**
-     * Returns whether the entry is a new value of a known register, and fits into half of the reserve. The old value
-     * makes room only afterwards.
-     */
-    private boolean fitsAsReplacement(Entry entry, @Nullable Entry known) {
-        return entry.id().kind() == StateKind.REGISTER
-                && !entry.deleted()
-                && !exceeds(
-                        entry,
-                        known,
-                        table.facts() + config.maxEntries() / RESERVE_DIVISOR / 2,
-                        table.factBytes() + config.maxBytes() / RESERVE_DIVISOR / 2)
-                && !Views.collection(
-                                table.entries(), StateKind.REGISTER, entry.id().collection())
-                        .isEmpty();
+    /** Returns whether another member's value would fit if all tombstones were dropped. */
+    public boolean fitsWithoutTombstones(Entry value) {
+        int ignored = table.size() - table.live() + table.facts();
+        return !exceeds(value, null, IN_FLIGHT_PERCENT, ignored, table.tombstoneBytes() + table.factBytes());
     }
 
-    private boolean exceeds(Entry entry, @Nullable Entry known, int spareEntries, long spareBytes) {
+    private boolean exceeds(Entry entry, @Nullable Entry known, int percent, int ignoredEntries, long ignoredBytes) {
         long growth = entry.bytes() - (known == null ? 0L : known.bytes());
+        long spareEntries = ignoredEntries + (long) config.maxEntries() * percent / 100;
+        long spareBytes = ignoredBytes + config.maxBytes() / 100 * percent;
         return (known == null && table.size() - spareEntries >= config.maxEntries())
                 || (growth > 0 && table.bytes() + growth - spareBytes > config.maxBytes());
     }

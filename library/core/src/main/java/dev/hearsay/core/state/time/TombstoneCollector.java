@@ -185,7 +185,10 @@ public final class TombstoneCollector {
     }
 
     private void makeRoomFor(Entry value, long now, Outbox out) {
-        if (!lacksRoomFor(value) || !fitsWithoutTombstones(value) || !value.intact() || time.offsetMillis() != 0) {
+        if (!lacksRoomFor(value)
+                || !merging.fitsWithoutTombstones(value)
+                || !value.intact()
+                || time.offsetMillis() != 0) {
             return;
         }
         long horizon = merging.horizon();
@@ -201,11 +204,6 @@ public final class TombstoneCollector {
 
     private boolean lacksRoomFor(Entry value) {
         return merging.full(value, table.find(value.id()), false);
-    }
-
-    private boolean fitsWithoutTombstones(Entry value) {
-        return table.live() - table.facts() < config.maxEntries()
-                && table.bytes() - table.tombstoneBytes() - table.factBytes() + value.bytes() <= config.maxBytes();
     }
 
     /** Resets the horizon if the clock was set back behind it. New tombstones would otherwise be dropped at once. */
