@@ -32,8 +32,12 @@ import org.jspecify.annotations.Nullable;
  * {@link IllegalStateException} whose {@link HearsayFailure#retryMayHelp} is true, and watchers wait.
  * For reads that must fit together, and for reads of bytes, take a {@link #snapshot()}.
  *
+ * <p>While this member refuses other members' values for want of room, a map's {@code get}, a set's {@code contains} and a
+ * register's reads throw that exception instead of finding nothing.
+ *
  * <p>A write or removal applies here at once. It completes when this member and one other have it, each in its state
- * store if it has one. It completes with one copy only if there is no other member, all others have ended, the partner of a pair
+ * store if it has one. While this member holds a {@linkplain dev.hearsay.api.lease.Leases lease}, it also waits for half of
+ * the voters. It completes with one copy only if there is no other member, all others have ended, the partner of a pair
  * has been declared failed, or all others refuse it for lack of room or disk. Facts and the writes of
  * {@code confirmedBy(0)} wait for no copy. While this member writes faster than it may send, a write
  * completes later, which slows a caller that waits. While this member looks for its cluster, a write waits, and its timeout
@@ -43,6 +47,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link UnconfirmedWriteException} if no other member has confirmed anything for 10 s (20 s if this one
  *       has had to refute a suspicion meanwhile), or at once if too many writes are waiting for that: the write has taken
  *       place and spreads later
+ *   <li>{@link IllegalStateException} at once, if it would change a map, and this member has been cut off from all others
+ *       for about 8 s, so that it would fail for want of a copy. Nothing has changed: retry later, or at another member
  *   <li>{@link IllegalArgumentException} if a name, a key or a value is too long; the message has the limit
  *   <li>{@link dev.hearsay.core.state.StateOverrun} if callers that do not wait write faster than this member may
  *       send, or queue a quarter of the heap while the event loop cannot run: retry later
@@ -51,13 +57,14 @@ import org.jspecify.annotations.Nullable;
  *       element, a {@code clear}, a register's {@code update} or {@code replace}. Retry later. A counter's {@code add} counts at once, and completes with the data
  *   <li>{@link IllegalStateException} if there is no room, or if this member takes no part in shared state
  *   <li>{@link IllegalStateException} if the member closes first: the write may have been applied, as after a timeout
- *   <li> {@link java.io.IOException} if the state store could not save it: the write has taken place and spreads
+ *   <li> {@link java.io.IOException} if the state store could not save it, or its disk has hung for about 8 s: the
+ *       write has taken place and spreads
  * </ul>
  *
  * <p>Each of these is a {@link HearsayFailure}. If a codec throws while it encodes, nothing is written.
  *
- * <p>To read, change and write a key, take a {@linkplain dev.hearsay.api.lease.Leases lock}. Its holder reads what
- * earlier holders wrote.
+ * <p>There is no compare-and-set. To keep concurrent changes, use a set, a counter or a register. Keep what must be unique
+ * in a database.
  *
  * <p>A read throws {@link IllegalArgumentException} if its codec cannot decode one of the values. Watchers skip such a
  * value, and the member raises the condition {@code values_unreadable}.
@@ -184,6 +191,7 @@ public interface State {
          * Returns the value of a key, or null if there is none.
          *
          * @throws IllegalArgumentException if the codec does not understand the value
+         * @throws IllegalStateException instead of returning null, if this member is full and may have refused the value
          */
         @Nullable V get(String key);
 

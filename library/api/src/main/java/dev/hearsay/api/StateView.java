@@ -7,7 +7,11 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
-/** The shared state as one member knows it, in bytes. Results are copies. */
+/**
+ * The shared state as one member knows it, in bytes. Results are copies. If the member was refusing other members' values for
+ * want of room, {@link #mapValue}, {@link #contains} and {@link #register} throw {@link IllegalStateException} instead of
+ * finding nothing.
+ */
 public interface StateView {
     /** Returns what a member states about itself, by key; empty if that is nothing or the member is unknown. */
     SortedMap<String, byte[]> facts(String member);

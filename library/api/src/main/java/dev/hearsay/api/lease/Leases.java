@@ -30,10 +30,11 @@ import java.util.function.Consumer;
  * leases.tryClaim("task/17").join().ifPresent(claim -> { try (claim) { work(); } });
  * }</pre>
  *
- * <p>The writes to {@linkplain dev.hearsay.api.State shared state} that a member completed before it released a lease are
- * visible to every later holder. Claims promise this among connected members. If the lease expires, or its holder crashes or
- * is cut off before the voters have fetched the writes, only those that a majority of the voters has confirmed are sure to be
- * visible. Shared state checks no token, so a holder that was paused can still overwrite its successor's writes.
+ * <p>If a lease's {@code close()} returns normally, every later holder reads the writes to
+ * {@linkplain dev.hearsay.api.State shared state} that completed under it, apart from facts and those of
+ * {@code confirmedBy(0)}. A member's writes therefore wait for half of the voters while it holds a lease. Claims promise this
+ * only among connected members. Shared state checks no token, so a paused holder's write, or one that has failed, can still
+ * replace a later holder's value. Keep what must be unique in a database that checks the token.
  *
  * <p>Leases and claims have separate names. Neither is reentrant: a member that holds a name cannot take it again, so a
  * holder that calls {@link #hold} or {@link #claim(String) claim} for it waits for ever. The member logs such a wait after 10 s.

@@ -19,6 +19,15 @@ public class NoDataYet extends HearsayStateException {
                         + ". Wait for ready(), or try again");
     }
 
+    /** Returns the failure of a look-up that has found nothing at a member which has refused others' values. */
+    public static IllegalStateException withoutRoom(String member) {
+        return new NoDataYet(
+                Verdict.NOT_NOW,
+                "member '" + member + "' cannot tell whether the value exists: its shared state is full, so it has"
+                        + " refused values of other members. Ask another member, delete data, or raise maxEntries,"
+                        + " maxBytes or the heap");
+    }
+
     /** Returns the failure of an addition that has counted, but cannot be answered. */
     public static RuntimeException withoutTotal() {
         return new UnconfirmedWriteException(

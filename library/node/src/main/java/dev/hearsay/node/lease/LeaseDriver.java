@@ -16,6 +16,7 @@ import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.node.state.transfer.StateFetches.Mark;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Trailer;
@@ -143,6 +144,10 @@ final class LeaseDriver {
     /** Returns whether a lease or claim has been granted and not given back. */
     boolean holdsAny() {
         return requests.values().stream().anyMatch(request -> request.handle != null);
+    }
+
+    private boolean holdsLease() {
+        return requests.values().stream().anyMatch(request -> request.handle instanceof Lease lease && lease.isHeld());
     }
 
     /** Returns an id for a request. Any thread. */
@@ -363,6 +368,9 @@ final class LeaseDriver {
         request.handle = handle;
         nested.onGranted(request.names, handle);
         counters.add(handle instanceof Lease ? Count.LEASES_HELD : Count.CLAIMS_HELD, 1);
+        if (handle instanceof Lease) {
+            context.feature(NodeSharedState.class).awaitVotersWhile(this::holdsLease);
+        }
         ActivityLog activity = context.started(ActivityLog.class);
         if (activity != null && handle instanceof Lease lease) {
             activity.onGranted(lease);

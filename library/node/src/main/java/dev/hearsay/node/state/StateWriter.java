@@ -13,8 +13,10 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Node;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.StateOverrun;
 import dev.hearsay.core.state.Write;
 import dev.hearsay.core.state.merge.DeltaMutator;
@@ -23,6 +25,7 @@ import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NoDataYet;
 import dev.hearsay.node.feature.ReservedFacts;
+import dev.hearsay.node.feature.ReservedMaps;
 import dev.hearsay.node.runtime.BufferPool;
 import dev.hearsay.node.runtime.CallLimiter;
 import dev.hearsay.node.runtime.HeapBudget;
@@ -30,6 +33,7 @@ import dev.hearsay.node.state.confirm.ConfirmQueue;
 import dev.hearsay.node.state.confirm.Confirmation;
 import dev.hearsay.node.state.confirm.Confirmations;
 import dev.hearsay.node.state.store.StateStore;
+import dev.hearsay.node.state.store.StoreWatch;
 import dev.hearsay.node.state.view.KeyText;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -71,11 +75,15 @@ public final class StateWriter {
         void confirm(List<Entry> entries, boolean withheld, Confirmations.Outcome outcome) {
             queue.get().add(confirmation, entries, withheld, outcome);
         }
+
+        boolean isCutOff() {
+            return queue.get().isCutOff(confirmation);
+        }
     }
 
     private final FeatureContext context;
     private final StateConfig config;
-    private final @Nullable StateStore store;
+    private final @Nullable StoreWatch store;
     private final WritePace pace;
     private final @Nullable Confirmer confirmer;
     private final AtomicLong unconfirmed;
@@ -83,7 +91,7 @@ public final class StateWriter {
     /** The bytes of all writes that wait for the store. */
     private final BufferPool.Account unsavedBytes;
 
-    StateWriter(FeatureContext context, @Nullable StateStore store, WritePace pace) {
+    StateWriter(FeatureContext context, @Nullable StoreWatch store, WritePace pace) {
         this(
                 context,
                 store,
@@ -95,7 +103,7 @@ public final class StateWriter {
 
     private StateWriter(
             FeatureContext context,
-            @Nullable StateStore store,
+            @Nullable StoreWatch store,
             WritePace pace,
             @Nullable Confirmer confirmer,
             AtomicLong unconfirmed,
@@ -231,7 +239,21 @@ public final class StateWriter {
         return new HearsayOverrunException(Verdict.NOT_NOW, limiter.refusal(), CallLimiter.RETRY_MILLIS);
     }
 
-    private void admit(StateStore disk) {
+    /**
+     * Returns whether the write changes an application's map. There the last write wins, so one that fails at a cut-off member
+     * would later replace what the others have completed. The other types merge.
+     */
+    private static boolean changesMap(Write write) {
+        String map = switch (write) {
+            case Write.MapPut put -> put.map();
+            case Write.MapRemove remove -> remove.map();
+            case Write.Delete(Entry version) when version.id().kind() == StateKind.MAP -> version.id().collection();
+            default -> null;
+        };
+        return map != null && !ReservedMaps.contains(EntryId.first(StateKind.MAP, map));
+    }
+
+    private void admit(StoreWatch disk) {
         disk.admit();
         if (unsavedBytes.isOverdrawn()) {
             throw new StoreOverrun(unsavedBytes.bytes()
@@ -311,7 +333,11 @@ public final class StateWriter {
 
         @Override
         public void run() {
-            if (context.loop().stopped() || !context.promises().attempt(promise, this::applyOrRefuse)) {
+            if (context.loop().stopped()) {
+                return;
+            }
+            boolean cutOff = !changed && confirmer != null && confirmer.isCutOff();
+            if (!context.promises().attempt(promise, (node, now, out) -> applyOrRefuse(node, cutOff, now, out))) {
                 return;
             }
             if (!slices.hasNext()) {
@@ -369,15 +395,15 @@ public final class StateWriter {
             return slices.hasNext() ? unconfirmedSlices < SLICES_AHEAD || !hasPartners : unconfirmedSlices == 0;
         }
 
-        private void applyOrRefuse(Node node, long now, Outbox out) {
+        private void applyOrRefuse(Node node, boolean cutOff, long now, Outbox out) {
             try {
-                applySlice(node, now, out);
+                applySlice(node, cutOff, now, out);
             } catch (IllegalArgumentException | IllegalStateException refusal) {
                 throw changed ? Refusals.ofRest(refusal) : refusal;
             }
         }
 
-        private void applySlice(Node node, long now, Outbox out) {
+        private void applySlice(Node node, boolean cutOff, long now, Outbox out) {
             if (context.lifecycle().phase().compareTo(Phase.HANDING_OFF) >= 0) {
                 throw context.promises().leavingFailure(changed);
             }
@@ -390,6 +416,9 @@ public final class StateWriter {
             footprint = confirmer == null ? List.of() : new ArrayList<>();
             List<Entry> unspread = confirmer == null || problem != null ? null : new ArrayList<>();
             for (Write write : slices.next()) {
+                if (cutOff && changesMap(write)) {
+                    throw new CutOffException(context.name());
+                }
                 // The result tells whether the key was there.
                 Write plain = write instanceof Write.MapRemove remove
                         ? new Write.MapRemove(remove.map(), remove.key())

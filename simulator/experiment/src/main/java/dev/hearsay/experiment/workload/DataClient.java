@@ -8,6 +8,7 @@ import dev.hearsay.api.StateType;
 import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.core.state.StateOverrun;
 import dev.hearsay.node.NodeCluster;
+import dev.hearsay.node.state.CutOffException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -113,6 +114,7 @@ final class DataClient {
         if (failure == null || failure instanceof UnconfirmedWriteException) {
             model.acknowledged(process, operation);
         } else if (failure instanceof StateOverrun
+                || failure instanceof CutOffException
                 || (failure instanceof NodeLeavingException && process.phase() != Instance.Phase.RUNNING)) {
             operation.cell.history.remove(operation);
         } else if (!Conditions.isGone(process)) {

@@ -73,7 +73,7 @@ class RejectingFirewallTest implements OneSeed {
         reject(1, 3);
         pool.run(ofMinutes(5));
         CompletableFuture<?> write =
-                pool.cluster(0).state().map("m", Codec.TEXT).put("k", "v");
+                pool.cluster(0).state().set("s", Codec.TEXT).add("v");
         pool.await(write::isDone, MINUTE);
         assertInstanceOf(
                 UnconfirmedWriteException.class,

@@ -42,20 +42,27 @@ class BulkPaceTest {
     /** A lone writer that awaits each copy is paced by the round trips of a fast link, and not by its bandwidth. */
     private static final int CONFIRMED_WRITERS = 4;
 
-    /** The factor limits the time until all have the load, as a multiple of the time for one copy. */
+    /**
+     * The factor limits the time until all have the load, as a multiple of the time for one copy. A holder that does not vote
+     * sends a confirmed load to two voters.
+     */
     @ParameterizedTest
     @CsvSource({
-        "3, 1000, 1000, 2, false",
-        "40, 100, 400, 2.5, false",
-        "5, 2, 60, 2, false",
-        "3, 1000, 1000, 2, true",
-        "40, 100, 400, 2.5, true",
-        "5, 2, 60, 2, true"
+        "3, 1000, 1000, 2, false, true",
+        "40, 100, 400, 2.5, false, false",
+        "5, 2, 60, 2, false, false",
+        "3, 1000, 1000, 2, true, true",
+        "40, 100, 400, 2.5, true, true",
+        "5, 2, 60, 2, true, true",
+        "40, 100, 400, 3, true, false",
+        "5, 2, 60, 2.5, true, false"
     })
     void loadFollowsTheLinkCostsNoLeaseAndRaisesNoSuspicion(
-            int members, int megabits, int values, double factor, boolean confirmed) {
-        SimulatedClusters pool =
-                SimulatedClusters.of(members).voters(0, 1, 2).together().start();
+            int members, int megabits, int values, double factor, boolean confirmed, boolean votes) {
+        SimulatedClusters pool = SimulatedClusters.of(members)
+                .voters(0, 1, votes ? members - 1 : 2)
+                .together()
+                .start();
         pool.run(ofSeconds(10)).network(Network.lan().withBandwidth(megabits * 125_000L));
         Lease lease = pool.await(pool.cluster(members - 1).leases().hold("import"), ofMinutes(1));
         List<MemberEvent> events = new ArrayList<>();

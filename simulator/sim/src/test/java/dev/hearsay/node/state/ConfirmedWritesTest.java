@@ -289,7 +289,8 @@ class ConfirmedWritesTest implements OneSeed {
         pool.isolate(0).run(ofSeconds(15));
         for (State both : oneAndAllInEitherOrder()) {
             assertUnconfirmed(
-                    "it needs 1 other member, and 0 are live", map(both).put("k", "v"));
+                    "it needs 1 other member, and 0 are live",
+                    both.set("s", Codec.TEXT).add("v"));
         }
     }
 
@@ -386,8 +387,9 @@ class ConfirmedWritesTest implements OneSeed {
 
     @Test
     void fullMemberIsPassedOverButFailsAll() {
-        start(members(3).state(NO_PUSH.with(config -> config.maxEntries = 100)));
-        await(map(at(1).confirmedBy(0)).putAll(keys(100)));
+        // Such a limit leaves no room for writes in flight.
+        start(members(3).state(NO_PUSH.with(config -> config.maxEntries = 9)));
+        await(map(at(1).confirmedBy(0)).putAll(keys(9)));
         await(map(at(0).confirmedBy(1)).put("a", "v"));
         assertEquals("v", map(at(2)).get("a"));
         assertUnconfirmed(

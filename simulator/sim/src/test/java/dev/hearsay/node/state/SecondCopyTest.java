@@ -134,26 +134,27 @@ class SecondCopyTest implements OneSeed {
         start(members(members));
         fault.accept(pool);
         for (State view : List.of(at(0), at(0).confirmedByAll(), at(0))) {
-            CompletableFuture<Void> write = map(view).put("k", "v");
             if (completes) {
-                pool.await(write, ofSeconds(30));
+                pool.await(map(view).put("k", "v"), ofSeconds(30));
             } else {
-                assertTrue(failure(write).mayHaveTakenEffect());
+                assertTrue(failure(view.set("s", Codec.TEXT).add("v")).mayHaveTakenEffect());
             }
         }
         assertFalse(reportsRefusal());
     }
 
     @Test
-    void memberThatIsCutOffAppliesAWriteFailsItAfterTenSecondsAndSpreadsItLater() {
+    void memberThatWasJustCutOffAppliesAWriteFailsItAfterTenSecondsAndSpreadsItLater() {
         start(members(3));
-        pool.isolate(0).run(ofMinutes(1));
+        pool.isolate(0);
         Duration began = pool.now();
+        CompletableFuture<Void> write = map(at(0)).put("k0", "v");
         CompletableFuture<Void> load = map(at(0)).putAll(values(100, 60_000));
-        pool.await(() -> map(at(0)).size() == 100, ofSeconds(1));
 
-        assertFalse(failure(load).retryMayHelp());
+        assertFalse(failure(write).retryMayHelp());
         assertEquals(10, pool.now().minus(began).toSeconds());
+        assertTrue(failure(load).mayHaveTakenEffect());
+        assertEquals(100, map(at(0)).size());
         pool.heal().await(() -> map(at(1)).size() == 100, ofMinutes(1));
     }
 
@@ -231,9 +232,10 @@ class SecondCopyTest implements OneSeed {
     void forceLeaveEndsTheWaitForSilentMembers() {
         start(members(3));
         pool.powerOff(1).powerOff(2).run(ofMinutes(1));
-        CompletableFuture<Void> write = map(at(0)).put("k", "v");
+        CompletableFuture<Void> write = at(0).set("s", Codec.TEXT).add("v");
         var _ = pool.cluster(0).forceLeave("n1", false);
         pool.await(write, ofSeconds(1));
+        pool.await(map(at(0)).put("k", "v"), ofSeconds(1));
     }
 
     @ParameterizedTest

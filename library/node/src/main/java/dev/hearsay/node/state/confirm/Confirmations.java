@@ -7,11 +7,13 @@ import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.state.confirm.Quorum.Demand;
-import dev.hearsay.node.state.store.StateStore;
+import dev.hearsay.node.state.store.StoreWatch;
 import dev.hearsay.node.state.transfer.LocalReplica;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,26 +26,30 @@ public final class Confirmations {
     /** How often waiting rounds look at the time and the member list. */
     private static final long TICK_NANOS = Tally.PATIENCE_NANOS / 5;
 
-    /** A request's size is no sign of a hung member until a link of 1 Mbit/s would have carried it. */
-    private static final long SLOW_NANOS_PER_BYTE = 8_000;
+    /** A request's size is no sign of a hung member until a link of 500 kbit/s would have carried it. */
+    private static final long SLOW_NANOS_PER_BYTE = 16_000;
 
-    private static final long MAX_TRANSFER_NANOS = 1_250_000_000;
+    private static final long MAX_TRANSFER_NANOS = 2_500_000_000L;
 
     /** Leaves a second member half of a write's timeout. */
     private static final long MAX_SLOWNESS_NANOS = 5_000_000_000L;
 
+    /** Halves the learned slowness in about 2 s. A guess. */
+    private static final int FADE_TICKS = 64;
+
     private final EntryExchange exchange;
     private final FeatureContext context;
+    private final BooleanSupplier holdsLease;
     private final Set<Round> rounds = new LinkedHashSet<>();
 
-    /** The live members that were late, and have not confirmed over a direct link since. */
+    /** The live members that were late, and have not confirmed promptly, or before all others, since. */
     private final Set<String> late = new LinkedHashSet<>();
 
     /** The bytes of the open rounds' entries. */
     private long openBytes;
 
-    /** How long the last confirmation took, unless no round has been open since. */
-    private long lastReplyNanos;
+    /** How long even the quickest member takes to confirm. It fades, so that a member which has recovered is found. */
+    private long quickestNanos;
 
     /** When a round last found the timeouts of writes suspended, or else when this object was made. */
     private long suspendedAt;
@@ -56,8 +62,10 @@ public final class Confirmations {
         void accept(@Nullable String problem);
     }
 
-    public Confirmations(FeatureContext context, LocalReplica state, @Nullable StateStore store) {
+    public Confirmations(
+            FeatureContext context, LocalReplica state, @Nullable StoreWatch store, BooleanSupplier holdsLease) {
         this.context = context;
+        this.holdsLease = holdsLease;
         this.exchange = new EntryExchange(context, state, store);
         this.suspendedAt = context.loop().nanoTime();
     }
@@ -81,6 +89,7 @@ public final class Confirmations {
 
     /**
      * Like {@link #start}, for writes. If they were withheld and the confirming member does not spread them, this member does.
+     * For as long as this member holds a lease, the round also waits for a {@link VoterQuorum}.
      *
      * @param since when their timeout begins, unless the member looks for its cluster beyond that time
      */
@@ -89,6 +98,21 @@ public final class Confirmations {
         LongSupplier plain = () -> (suspendedAt - since > 0 ? suspendedAt : since) + timeout;
         LongSupplier deadline = confirmation.isDefault() ? new SilenceDeadline(context.loop(), plain, timeout) : plain;
         start(new Round(confirmation.quorum(), entries, null, onward, deadline, true, outcome));
+    }
+
+    /** Dials all others when none has answered for seconds, so that {@link #isCutOff} knows which have ended. */
+    public void onAlone() {
+        exchange.silentMembers(Integer.MAX_VALUE);
+    }
+
+    /** Returns whether no member answers, and a write would therefore fail for want of a second copy. Not within a turn. */
+    boolean isCutOff(Quorum quorum) {
+        Duration alone = context.loop().conditions().age(ConditionKind.CUT_OFF);
+        // The first dials need a moment. The quorums that await members let the survivor of a pair go on.
+        return alone != null
+                && alone.toNanos() >= Tally.PATIENCE_NANOS
+                && context.lifecycle().hasArrived()
+                && exchange.silentMembers(EntryExchange.MAX_DIALS) > (quorum.awaitsMembers() ? 1 : 0);
     }
 
     private void start(Round round) {
@@ -107,7 +131,7 @@ public final class Confirmations {
 
     private void onTick() {
         ticking = false;
-        lastReplyNanos = rounds.isEmpty() ? 0 : lastReplyNanos;
+        quickestNanos = rounds.isEmpty() ? 0 : quickestNanos - quickestNanos / FADE_TICKS;
         late.removeIf(member -> !exchange.confirmers().canAsk(member));
         List.copyOf(rounds).forEach(Round::advance);
         scheduleTick();
@@ -118,7 +142,7 @@ public final class Confirmations {
         private final List<Entry> entries;
         private final @Nullable EntryId wanted;
         private final LongSupplier deadline;
-        private final boolean awaitsJoin;
+        private final boolean ofWrites;
         private final Outcome outcome;
         private final Onward onward;
         private final long bytes;
@@ -126,7 +150,8 @@ public final class Confirmations {
         private final long transferNanos;
 
         private int width;
-        private boolean asked;
+        private int asked;
+        private boolean confirmed;
 
         /** Whether a member has promised to spread the entries. */
         private boolean spread;
@@ -137,7 +162,7 @@ public final class Confirmations {
                 @Nullable EntryId wanted,
                 Onward onward,
                 LongSupplier deadline,
-                boolean awaitsJoin,
+                boolean ofWrites,
                 Outcome outcome) {
             // All members get the entries from this one, so none has to pass them on.
             this.onward = quorum.comparesConfirmers() ? Onward.KEEP : onward;
@@ -148,7 +173,7 @@ public final class Confirmations {
             this.entries = entries;
             this.wanted = wanted;
             this.deadline = deadline;
-            this.awaitsJoin = awaitsJoin;
+            this.ofWrites = ofWrites;
             this.outcome = outcome;
         }
 
@@ -158,7 +183,7 @@ public final class Confirmations {
             }
             long now = context.loop().nanoTime();
             Demand demand = quorum.demand(exchange.confirmers(), tally);
-            boolean suspended = awaitsJoin && context.lifecycle().suspendsTimeouts();
+            boolean suspended = ofWrites && context.lifecycle().suspendsTimeouts();
             suspendedAt = suspended ? now : suspendedAt;
             boolean overdue = now - deadline.getAsLong() >= 0;
             if (demand.members().isEmpty() && !context.lifecycle().hasArrived()) {
@@ -166,6 +191,8 @@ public final class Confirmations {
                 if (overdue || !context.lifecycle().phase().arriving()) {
                     end("this member has not joined its cluster yet");
                 }
+            } else if (awaitsOnlyVoters(demand, now, overdue)) {
+                return;
             } else if (tally.isReached(demand)) {
                 onReached(demand);
             } else if (demand.members().isEmpty() && quorum.awaitsMembers() && !overdue) {
@@ -177,6 +204,25 @@ public final class Confirmations {
                     end(quorum.describe(demand) + tally.obstacles(demand));
                 }
             }
+        }
+
+        /**
+         * Asks the voters first, because their copies count for the round's own demand too. If they are late, that demand is
+         * pursued as well. Their refusal ends no round, because the loss of the lease may still complete it.
+         */
+        private boolean awaitsOnlyVoters(Demand own, long now, boolean overdue) {
+            if (!ofWrites || !holdsLease.getAsBoolean()) {
+                return false;
+            }
+            Quorum voters = new VoterQuorum(
+                    Confirmers.sharingState(context.setup().voters().names(), context.members()), context.name());
+            Demand demand = voters.demand(exchange.confirmers(), tally);
+            width = demand.width();
+            boolean waits = !tally.isReached(demand) && (tally.ask(demand, now) || tally.isReached(own));
+            if (waits && overdue) {
+                end(voters.describe(demand) + tally.obstacles(demand));
+            }
+            return waits;
         }
 
         private void onReached(Demand demand) {
@@ -205,8 +251,8 @@ public final class Confirmations {
         public void ask(String member, String receiver) {
             long confirmers = quorum.comparesConfirmers() ? exchange.confirmers().digest : 0;
             // Of several members that are asked at once, only the first passes the entries on.
-            Onward task = width == 1 || !asked ? onward : Onward.KEEP;
-            asked = true;
+            Onward task = (width == 1 && !confirmed) || asked == 0 ? onward : Onward.KEEP;
+            asked++;
             long sentAt = context.loop().nanoTime();
             exchange.ask(
                     receiver,
@@ -217,8 +263,7 @@ public final class Confirmations {
         private void onReply(String member, String receiver, long sentAt, ConfirmReply reply) {
             boolean direct = member.equals(receiver);
             if (direct && reply.standing() == Standing.CONFIRMED) {
-                late.remove(member);
-                lastReplyNanos = context.loop().nanoTime() - sentAt;
+                onConfirmed(member, context.loop().nanoTime() - sentAt);
             }
             spread |= reply.spreads();
             Standing standing =
@@ -235,10 +280,25 @@ public final class Confirmations {
             }
         }
 
+        /**
+         * A slow member must not teach the writer to wait for it. So a late reply counts only if it is the round's first, and
+         * raises the patience only if it is very late although others were asked too.
+         */
+        private void onConfirmed(String member, long nanos) {
+            if (!confirmed || nanos < Tally.PATIENCE_NANOS + transferNanos) {
+                late.remove(member);
+            }
+            if (!confirmed) {
+                boolean allAreSlow = asked > 1 && nanos > 2 * (Tally.PATIENCE_NANOS + transferNanos);
+                quickestNanos = allAreSlow ? nanos : Math.min(nanos, quickestNanos);
+            }
+            confirmed = true;
+        }
+
         /** On a full link, asking a second member would only add to the queue. */
         @Override
         public long slownessNanos() {
-            return Math.max(transferNanos, Math.min(MAX_SLOWNESS_NANOS, 3 * lastReplyNanos));
+            return Math.max(transferNanos, Math.min(MAX_SLOWNESS_NANOS, 3 * quickestNanos));
         }
 
         @Override

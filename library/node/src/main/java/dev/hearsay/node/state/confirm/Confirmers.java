@@ -3,6 +3,7 @@ package dev.hearsay.node.state.confirm;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.core.Fnv;
 import dev.hearsay.node.runtime.Locality;
+import dev.hearsay.node.runtime.Members;
 import dev.hearsay.wire.Capability;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -100,7 +101,14 @@ public final class Confirmers {
         return silent > 1 || (silent == 1 && live.stream().anyMatch(name -> !name.equals(self.name())));
     }
 
-    public static boolean sharesState(ClusterMember member) {
+    /** Returns the voters without those that are known to share no state. */
+    public static List<String> sharingState(List<String> voters, Members members) {
+        return voters.stream()
+                .filter(voter -> members.find(voter).map(Confirmers::sharesState).orElse(true))
+                .toList();
+    }
+
+    static boolean sharesState(ClusterMember member) {
         return member.capabilities().contains(Capability.STATE);
     }
 

@@ -8,12 +8,14 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.Onward;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.presence.NodePresence;
-import dev.hearsay.node.state.store.StateStore;
+import dev.hearsay.node.state.store.StoreWatch;
 import dev.hearsay.node.state.transfer.LocalReplica;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Gives entries to one member and gets its receipt, in one round trip. It has both ends, and runs on the loop. */
@@ -21,16 +23,16 @@ final class EntryExchange {
     static final RequestType<byte[], byte[]> REQUEST =
             RequestType.of("hearsay.confirm").withTimeout(Duration.ofSeconds(10));
 
-    private static final int MAX_DIALS = 8;
+    static final int MAX_DIALS = 8;
     private static final long DIAL_PAUSE_NANOS = 1_000_000_000;
 
     private final FeatureContext context;
     private final LocalReplica state;
-    private final @Nullable StateStore store;
+    private final @Nullable StoreWatch store;
     private final SkippedWrites skipped;
     private @Nullable Confirmers confirmers;
 
-    EntryExchange(FeatureContext context, LocalReplica state, @Nullable StateStore store) {
+    EntryExchange(FeatureContext context, LocalReplica state, @Nullable StoreWatch store) {
         this.context = context;
         this.state = state;
         this.store = store;
@@ -40,16 +42,20 @@ final class EntryExchange {
     Confirmers confirmers() {
         List<ClusterMember> members = context.members().all();
         if (confirmers == null || !confirmers.isFrom(members)) {
-            confirmers = new Confirmers(context.members().self(), members, this::silentMembers);
+            confirmers = new Confirmers(context.members().self(), members, () -> silentMembers(MAX_DIALS));
         }
         return confirmers;
     }
 
-    /** Returns how many members miss pings and may still run. The dials find those that have ended. */
-    private int silentMembers() {
+    /** For a member that reaches nobody: returns how many others may still run. It dials some, to find those that have ended. */
+    int silentMembers(int dials) {
         NodePresence presence = context.feature(NodePresence.class);
-        List<String> silent = presence.absentees();
-        silent.stream().limit(MAX_DIALS).forEach(name -> presence.dial(name, DIAL_PAUSE_NANOS));
+        Set<String> listed = confirmers().othersInRegionFirst();
+        List<String> silent = Stream.concat(
+                        listed.stream().filter(name -> !presence.refuses(name)),
+                        presence.absentees().stream().filter(name -> !listed.contains(name)))
+                .toList();
+        silent.stream().limit(dials).forEach(name -> presence.dial(name, DIAL_PAUSE_NANOS));
         return silent.size();
     }
 

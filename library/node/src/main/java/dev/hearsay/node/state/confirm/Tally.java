@@ -110,8 +110,8 @@ public final class Tally {
         return attempts.values().stream().anyMatch(each -> each.standing == standing);
     }
 
-    /** Sends the requests that are due. */
-    void ask(Demand demand, long now) {
+    /** Sends the requests that are due. Returns whether enough members have confirmed, or are expected to do so soon. */
+    boolean ask(Demand demand, long now) {
         needed = demand.needed();
         int promising = 0;
         for (String member : demand.members()) {
@@ -120,12 +120,13 @@ public final class Tally {
                 promising++;
             }
             if (promising == demand.width()) {
-                return;
+                return true;
             }
         }
         if (promising < needed && !forwarders.isEmpty()) {
             demand.members().forEach(member -> askByDetour(member, now));
         }
+        return promising >= needed;
     }
 
     /** Returns whether the member is expected to confirm soon. */

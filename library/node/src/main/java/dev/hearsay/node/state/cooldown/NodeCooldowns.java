@@ -161,11 +161,6 @@ public final class NodeCooldowns implements CooldownStore, Feature {
     }
 
     private List<String> voters() {
-        return voters.stream()
-                .filter(voter -> context.members()
-                        .find(voter)
-                        .map(Confirmers::sharesState)
-                        .orElse(true))
-                .toList();
+        return Confirmers.sharingState(voters, context.members());
     }
 }
