@@ -13,6 +13,7 @@ import dev.hearsay.api.internal.LocalState;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Outbox;
+import dev.hearsay.core.Reach;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.OwnLineage;
 import dev.hearsay.core.state.Entry;
@@ -38,6 +39,7 @@ import dev.hearsay.node.state.confirm.Confirmations;
 import dev.hearsay.node.state.store.StateLog;
 import dev.hearsay.node.state.store.StateOrigin;
 import dev.hearsay.node.state.store.StateStore;
+import dev.hearsay.node.state.store.StoreWatch;
 import dev.hearsay.node.state.store.StoredEntries;
 import dev.hearsay.node.state.transfer.DelayHistogram;
 import dev.hearsay.node.state.transfer.LocalReplica;
@@ -85,6 +87,8 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     private final DelayHistogram delays = new DelayHistogram();
     private final RecentEntries recent;
     private final @Nullable StateStore store;
+    private final @Nullable StoreWatch storeWatch;
+    private final RefusedValues refused;
 
     /** Made on first use, like the next, because many members never write. */
     private @Nullable StateWriter writer;
@@ -99,6 +103,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     private @Nullable ConfirmQueue confirmQueue;
     private @Nullable Tickets tickets;
     private @Nullable AbsentReplicas absent;
+    private BooleanSupplier holdsLease = () -> false;
     private boolean arriving = true;
 
     private boolean changed;
@@ -126,6 +131,8 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
         this.config = context.setup().state();
         this.clock = new ClusterClock(context.loop());
         this.store = store;
+        this.storeWatch = store == null ? null : new StoreWatch(store, context.loop());
+        this.refused = new RefusedValues(context);
         this.watchers = new StateWatchers(context);
         this.liveFacts = new LiveFacts(context, this);
         this.unreadable = new UnreadableValues(context);
@@ -165,9 +172,14 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
 
     // ---- on the loop
 
+    /** Lets writes wait for the voters of leases, whenever that test says that this member holds one. */
+    public void awaitVotersWhile(BooleanSupplier holdsLease) {
+        this.holdsLease = holdsLease;
+    }
+
     public Confirmations confirmations() {
         if (confirmations == null) {
-            confirmations = new Confirmations(context, this, store);
+            confirmations = new Confirmations(context, this, storeWatch, () -> holdsLease.getAsBoolean());
         }
         return confirmations;
     }
@@ -195,6 +207,8 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
                             || about.member().claimed() == MemberState.DEAD)) {
                 core.shares().onSilence();
                 absent().watch();
+            } else if (event instanceof Event.ReachChanged changed && changed.reach() == Reach.ALONE) {
+                context.loop().command(confirmations()::onAlone);
             }
         }
     }
@@ -248,6 +262,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
             watchers.onProgress(progress);
         } else if (event instanceof Event.StateSynced synced) {
             sync.onSynced();
+            refused.onCaughtUp(core);
             stored.onSynced(synced.stamp(), core);
         } else if (event instanceof Event.StateCompared compared) {
             sync.onCompared(compared);
@@ -259,6 +274,9 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
             afterHandoff.forEach(context.loop()::command);
             afterHandoff.clear();
         } else {
+            if (event instanceof Event.StateFull full) {
+                refused.onRefused(full.entry(), core);
+            }
             return stateLog.on(event, context.loop().nanoTime());
         }
         return true;
@@ -278,6 +296,9 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
         }
         if (begun) {
             stored.onChanged(change, core);
+            if (storeWatch != null && after != null) {
+                storeWatch.onChanged(after.bytes());
+            }
             countDelay(change.before(), after);
         }
     }
@@ -388,6 +409,9 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
             pace.release(core.backlog());
             replication.onTurnEnd(core);
             followArrival();
+            if (refused.any() && !core.hasPartners()) {
+                refused.onCaughtUp(core);
+            }
         }
     }
 
@@ -459,7 +483,11 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     /** Returns a value to the application. */
     @Nullable Bytes read(EntryId id) {
         context.lifecycle().reads().check();
-        return value(id);
+        Bytes value = value(id);
+        if (value == null && refused.any()) {
+            throw refused.cannotTell();
+        }
+        return value;
     }
 
     /** Reads the clock only for a value that expires. */
@@ -473,13 +501,21 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     List<Entry> versions(String register) {
         context.lifecycle().reads().check();
         long now = poolMillis();
-        return Views.collection(published(), StateKind.REGISTER, register).stream()
+        List<Entry> versions = Views.collection(published(), StateKind.REGISTER, register).stream()
                 .filter(version -> version.holds(now))
                 .toList();
+        if (versions.isEmpty() && refused.any()) {
+            throw refused.cannotTell();
+        }
+        return versions;
     }
 
     /** Returns the published values at this moment. */
     EntriesView view() {
+        return refused.any() ? present().incomplete(refused::cannotTell) : present();
+    }
+
+    private EntriesView present() {
         context.lifecycle().reads().check();
         return snapshot();
     }
@@ -592,7 +628,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     SetAliases setAliases() {
         SetAliases known = setAliases;
         if (known == null) {
-            known = new SetAliases(entries, this::view);
+            known = new SetAliases(entries, this::present);
             setAliases = known;
         }
         return known;
@@ -615,7 +651,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
 
     public synchronized StateWriter writer() {
         if (writer == null) {
-            writer = new StateWriter(context, store, pace);
+            writer = new StateWriter(context, storeWatch, pace);
         }
         return writer;
     }

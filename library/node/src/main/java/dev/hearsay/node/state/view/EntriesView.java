@@ -21,6 +21,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,12 +31,35 @@ public final class EntriesView implements StateView {
     private final CollectionSizes sizes;
     private final long wallMillis;
     private final long factMillis;
+    private final @Nullable Supplier<RuntimeException> cannotTell;
 
     public EntriesView(NavigableMap<EntryId, Entry> entries, CollectionSizes sizes, long wallMillis, long factMillis) {
+        this(entries, sizes, wallMillis, factMillis, null);
+    }
+
+    private EntriesView(
+            NavigableMap<EntryId, Entry> entries,
+            CollectionSizes sizes,
+            long wallMillis,
+            long factMillis,
+            @Nullable Supplier<RuntimeException> cannotTell) {
+        this.cannotTell = cannotTell;
         this.entries = entries;
         this.sizes = sizes;
         this.wallMillis = wallMillis;
         this.factMillis = factMillis;
+    }
+
+    /** Returns the same view, in which a look-up of one key, element or register throws that failure if it finds nothing. */
+    public EntriesView incomplete(Supplier<RuntimeException> failure) {
+        return new EntriesView(entries, sizes, wallMillis, factMillis, failure);
+    }
+
+    private boolean checked(boolean found) {
+        if (!found && cannotTell != null) {
+            throw cannotTell.get();
+        }
+        return found;
     }
 
     @Override
@@ -69,8 +93,9 @@ public final class EntriesView implements StateView {
     public Optional<byte[]> mapValue(String map, String key) {
         requireNonNull(map, "map is null");
         requireNonNull(key, "key is null");
-        return Optional.ofNullable(Views.mapValue(entries, map, KeyText.bytes(key), wallMillis))
-                .map(Bytes::toArray);
+        Bytes value = Views.mapValue(entries, map, KeyText.bytes(key), wallMillis);
+        checked(value != null);
+        return Optional.ofNullable(value).map(Bytes::toArray);
     }
 
     @Override
@@ -113,7 +138,7 @@ public final class EntriesView implements StateView {
     public boolean contains(String set, byte[] element) {
         requireNonNull(set, "set is null");
         requireNonNull(element, "element is null");
-        return Views.contains(entries, set, Bytes.of(element), wallMillis);
+        return checked(Views.contains(entries, set, Bytes.of(element), wallMillis));
     }
 
     @Override
@@ -125,7 +150,9 @@ public final class EntriesView implements StateView {
     @Override
     public List<byte[]> register(String name) {
         requireNonNull(name, "name is null");
-        return arrays(Views.register(entries, name, wallMillis));
+        List<byte[]> values = arrays(Views.register(entries, name, wallMillis));
+        checked(!values.isEmpty());
+        return values;
     }
 
     @Override
