@@ -168,8 +168,10 @@ def excerpt(audit: Event, part: str, key: str = "") -> Event:
     return {"type": "audit", "at": audit["at"], "bank": audit["bank"], f"{part} {key}".strip(): said}
 
 
-def is_unconfirmed(operation: Event) -> bool:
-    return operation["type"] in ("write", "add") and operation["status"] == 504
+def lacks_copy(operation: Event) -> bool:
+    """Tell whether a write has got no second copy, or was refused because it would get none."""
+    refused = operation["status"] == 503 and "is cut off" in str(operation.get("answer"))
+    return operation["type"] in ("write", "add") and (operation["status"] == 504 or refused)
 
 
 def any_view(audit: Event) -> Event:
@@ -216,7 +218,7 @@ class Success(Checker):
             excuse = "the process stops"
         elif operation["status"] is None and operation["began"] < self.context.of(operation).resumed:
             excuse = "paused"
-        elif is_unconfirmed(operation) and operation["began"] < self.context.of(operation).isolated_until:
+        elif lacks_copy(operation) and operation["began"] < self.context.of(operation).isolated_until:
             excuse = "isolated"
         self.require(
             operation["outcome"] == "ok", f"an operation has failed: {operation['type']}", operation, excuse=excuse

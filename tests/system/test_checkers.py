@@ -186,6 +186,8 @@ class CheckersTest(unittest.TestCase):
         cut = event("outage", how="cut", of=["a"], seconds=30)
         unconfirmed = put("a", outcome="unknown") | {"status": 504}
         self.expect("", cut, unconfirmed)
+        self.expect("", cut, unconfirmed | {"status": 503, "answer": "nothing was written: member 'a' is cut off"})
+        self.expect("Success", cut, unconfirmed | {"status": 503})
         self.expect("Success", cut, unconfirmed | {"status": 500})
         self.expect("Success", cut, *wait(30), unconfirmed)
         for other in {"of": ["b"]}, {"of": ["a", "b"]}, {"seconds": 8}:

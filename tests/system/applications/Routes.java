@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.HearsayFailure;
 import dev.hearsay.api.State;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
@@ -65,7 +66,10 @@ record Routes(Cluster cluster, Partitions partitions) {
             boolean notRun = cause instanceof NoHandlerException
                     || cause instanceof OverloadedException
                     || (cause instanceof MemberUnreachableException unreachable && !unreachable.sent());
-            int status = notRun ? 429 : cause instanceof UnconfirmedWriteException ? 504 : 500;
+            boolean notNow = cause instanceof IllegalStateException
+                    && cause instanceof HearsayFailure failure
+                    && failure.retryMayHelp();
+            int status = notRun ? 429 : notNow ? 503 : cause instanceof UnconfirmedWriteException ? 504 : 500;
             reply(exchange, status, String.valueOf(cause));
         }
     }

@@ -51,11 +51,12 @@ final class ConsulSite implements AutoCloseable {
     }
 
     ConsulSite(String name, boolean allowConsistent, HttpSecurity security, Confirm confirm) throws IOException {
-        cluster = Hearsay.builder()
-                .name(name)
-                .bind("127.0.0.1", 0)
-                .tag("zone", name)
-                .start();
+        this(Hearsay.builder().name(name).tag("zone", name), allowConsistent, security, confirm);
+    }
+
+    ConsulSite(Hearsay.Builder member, boolean allowConsistent, HttpSecurity security, Confirm confirm)
+            throws IOException {
+        cluster = member.bind("127.0.0.1", 0).start();
         services = new AgentServices(cluster, null, ScriptChecks.OFF);
         server = ConsulServer.start(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),

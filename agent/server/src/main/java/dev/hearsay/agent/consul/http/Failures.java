@@ -8,6 +8,7 @@ import dev.hearsay.api.StoreOverrun;
 import dev.hearsay.api.UnconfirmedWriteException;
 import dev.hearsay.core.state.StateOverrun;
 import dev.hearsay.node.feature.NoDataYet;
+import dev.hearsay.node.state.CutOffException;
 import java.io.IOException;
 import java.util.NoSuchElementException;
 import java.util.Objects;
@@ -37,6 +38,7 @@ final class Failures {
         }
         if (failure instanceof ServicesUnavailable
                 || failure instanceof NoDataYet
+                || failure instanceof CutOffException
                 || failure instanceof NodeLeavingException) {
             return Reply.text(503, message);
         }

@@ -86,7 +86,15 @@ public final class KvRoutes {
             request.token().requireKey(key);
         }
         Function<String, KvTree> exact = name -> request.token().mayRead(name) ? exactly(name) : new KvTree(List.of());
-        return new Lookup<>(KV, subjects, () -> exact.apply(resolve(key, exact)), tree -> single(request, tree));
+        Supplier<KvTree> lookUp = () -> {
+            String resolved = resolve(key, exact);
+            KvTree found = exact.apply(resolved);
+            if (found.isEmpty()) {
+                store.checkAbsent(resolved);
+            }
+            return found;
+        };
+        return new Lookup<>(KV, subjects, lookUp, tree -> single(request, tree));
     }
 
     private KvTree exactly(String name) {

@@ -28,6 +28,11 @@ public final class KvStore {
         this.map = confirm.applyTo(state).map(MAP, Codec.BYTES);
     }
 
+    /** Throws if this member cannot tell that the key is absent, because it has had to refuse values. */
+    void checkAbsent(String key) {
+        var _ = map.get(key);
+    }
+
     CompletableFuture<?> put(String key, KvValue value) {
         byte[] stored = value.encode();
         int most = state.config().maxValueBytes();

@@ -21,6 +21,7 @@ import dev.hearsay.api.service.Services;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateOverrun;
+import dev.hearsay.node.state.CutOffException;
 import dev.hearsay.node.text.Durations;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
@@ -340,7 +341,7 @@ final class StateCall {
             case StoreOverrun _ -> new Problem(429, "store_overrun", message).retryAfter(STORE_RETRY_SECONDS);
             case UnconfirmedWriteException _ -> new Problem(504, "not_confirmed", message);
             case NodeLeavingException _ -> new Problem(503, "shutting_down", message);
-            case ServicesUnavailable _ -> new Problem(503, "unavailable", message);
+            case ServicesUnavailable _, CutOffException _ -> new Problem(503, "unavailable", message);
             case NoSuchElementException _ -> new Problem(404, "not_found", message);
             case IOException _ ->
                 new Problem(
