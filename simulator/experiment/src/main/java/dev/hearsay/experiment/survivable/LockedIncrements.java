@@ -30,8 +30,11 @@ final class LockedIncrements {
             Dice dice = new Dice(Prng.mix(~script.seed()));
             boolean oneCluster = script.seeding() != Seeding.FIRST_REPLICA
                     && !script.fault().kind().isOfPlatform();
-            if (!dice.chance(PERCENT_OF_RUNS) || !oneCluster) {
+            if (!(dice.chance(PERCENT_OF_RUNS) || script.hasFault(Kind.CUT_OFF_HOLDER)) || !oneCluster) {
                 return NONE;
+            } else if (script.fault().kind().needsDisks()) {
+                // While one voter restarts, a write under a lease has to wait for the sick one.
+                return CLAIM;
             } else if (lastingReplicas(script).size() >= (script.hasFault(Kind.KILL, Kind.POWER_OFF) ? 3 : 2)) {
                 return LEASE;
             }
@@ -48,7 +51,7 @@ final class LockedIncrements {
     private final Collection<Application> running;
     private final Lock lock;
 
-    /** Whether the fault can keep a release from arriving, so that only confirmed writes are safe. */
+    /** Whether the fault can keep a claim's release from arriving, so that only confirmed writes are safe. */
     private final boolean confirms;
 
     private final State.SharedMap<String> map;
@@ -62,7 +65,8 @@ final class LockedIncrements {
         this.ledger = ledger;
         this.running = running;
         this.lock = Lock.of(script);
-        this.confirms = !script.allowsNoDisruption()
+        this.confirms = lock == Lock.CLAIM
+                && !script.allowsNoDisruption()
                 && (script.fault().victim() == writer.machine()
                         || (script.hasFault(Kind.CUT_LINK) && script.fault().peer() == writer.machine()));
         this.map = (confirms ? cluster.state().confirmedByAll() : cluster.state()).map(NAME, Codec.TEXT);
@@ -86,11 +90,17 @@ final class LockedIncrements {
 
     /** Begins an increment, unless one is under way. The process's own shutdown may refuse it. */
     CompletableFuture<Void> increment() {
+        return increment(() -> {});
+    }
+
+    /** Runs the action between the grant and the read. */
+    CompletableFuture<Void> increment(Runnable onGranted) {
         if (lock != Lock.NONE && last.isDone()) {
             CompletableFuture<? extends Grant> granted = lock == Lock.LEASE
                     ? cluster.leases().hold(NAME)
                     : cluster.leases().claim(List.of(NAME));
-            last = granted.thenCompose(this::update)
+            last = granted.whenComplete((grant, failure) -> onGranted.run())
+                    .thenCompose(this::update)
                     .exceptionallyCompose(failure -> writer.isStopping()
                             ? CompletableFuture.completedFuture(null)
                             : CompletableFuture.failedFuture(failure));

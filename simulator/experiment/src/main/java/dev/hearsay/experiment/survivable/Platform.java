@@ -50,6 +50,7 @@ final class Platform implements AutoCloseable {
                 .distinct()
                 .toList();
         Setup setup = script.setup();
+        StateConfig state = script.hasFault(Kind.FULL_STATE) ? WriteFaults.LITTLE_ROOM : StateConfig.DEFAULTS;
         SimulatedClustersBuilder builder = SimulatedClusters.of(
                         Collections.max(Script.machines(script.steps(), Action.values()))
                                 + 1
@@ -60,7 +61,7 @@ final class Platform implements AutoCloseable {
                 .network(Network.lan().withBandwidth(setup.megabits() * 1_000_000L / Byte.SIZE))
                 .voters(LockedIncrements.voters(script))
                 .durable(machine -> setup.hasStores())
-                .stateOf(machine -> fault == Kind.SMALLER_HEAP ? SMALL_HEAP : StateConfig.DEFAULTS)
+                .stateOf(machine -> fault == Kind.SMALLER_HEAP ? SMALL_HEAP : state)
                 .tags(machine -> replicas.contains(machine) ? Map.of("role", Application.NAME) : Map.of());
         this.clusters = (script.pace().equals(Pace.INSTANT) ? builder : builder.callbackThreads()).start();
         if (setup.tcp()) {

@@ -15,6 +15,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Draws a script: two to five replicas, up to three operations, and in most scripts a fault beside one of the steps. */
 final class RandomScript {
@@ -27,7 +28,15 @@ final class RandomScript {
     /** Four minutes outlast the partitions' and the cache's waits for an absent member. */
     private static final int LONGEST_OUTAGE = 240_000;
 
-    private static final List<Fault.Kind> FAULTS = List.copyOf(EnumSet.complementOf(EnumSet.of(Fault.Kind.NONE)));
+    private static final List<Fault.Kind> FAULTS = Stream.of(Fault.Kind.values())
+            .filter(kind -> kind != Fault.Kind.NONE && !kind.isOfWrites())
+            .toList();
+
+    private static final List<Fault.Kind> WRITE_FAULTS =
+            Stream.of(Fault.Kind.values()).filter(Fault.Kind::isOfWrites).toList();
+
+    /** The others need this long to take over the lease of a holder that is cut off, and to use it. */
+    private static final int TAKEOVER = 9_000;
 
     private final Dice dice;
     private final Fault.Kind kind;
@@ -47,17 +56,32 @@ final class RandomScript {
     /** Draws until a script is not excluded. The kind of fault stays, so that each kind gets its share. */
     static Script draw(long number, SwitchedOff off) {
         Dice dice = new Dice(number);
-        Fault.Kind kind = dice.chance(25) ? Fault.Kind.NONE : dice.pick(FAULTS);
+        // With random numbers of their own, the faults of writes leave the other runs of a seed as they are.
+        Dice ofWrites = new Dice(Prng.mix(number + 80));
+        Fault.Kind kind = ofWrites.chance(18)
+                ? ofWrites.pick(WRITE_FAULTS)
+                : dice.chance(25) ? Fault.Kind.NONE : dice.pick(FAULTS);
         while (true) {
             Script script = new RandomScript(dice, kind).script();
             script = script.with(Setup.draw(script), List.of());
-            boolean cutsNothing = kind == Fault.Kind.CUT_LINK
-                    && script.fault().victim() == script.fault().peer();
-            if (!cutsNothing && off.matching(script, Effect.NOT_DRAWN).isEmpty()) {
+            if (cutsWhatItShould(script) && off.matching(script, Effect.NOT_DRAWN).isEmpty()) {
                 script = harden(script, off);
                 return script.with(script.setup(), off.matching(script, Effect.WAIVES_CHECK));
             }
         }
+    }
+
+    /** A cut needs two ends, and a holder that is cut off must leave a majority of the voters behind. */
+    private static boolean cutsWhatItShould(Script script) {
+        Fault fault = script.fault();
+        if (script.hasFault(Fault.Kind.CUT_OFF_HOLDER)) {
+            int[] voters = LockedIncrements.voters(script);
+            long behind = IntStream.of(voters)
+                    .filter(voter -> voter != fault.victim() && voter != fault.peer())
+                    .count();
+            return fault.victim() != fault.peer() && behind > voters.length / 2;
+        }
+        return !script.hasFault(Fault.Kind.CUT_LINK) || fault.victim() != fault.peer();
     }
 
     /** Adds mishaps, jobs, entities, late joins, long outages and lasting cuts. Has random numbers of its own, so the rest of a script does not depend on them. */
@@ -170,13 +194,17 @@ final class RandomScript {
 
     private Script script() {
         // A cluster of two never treats a member as flapping.
-        int fewest = kind == Fault.Kind.FLAPPING ? 3 : 2;
+        int fewest = switch (kind) {
+            case FLAPPING, SLOW_MEMBER -> 3;
+            case CUT_OFF_HOLDER -> 4;
+            default -> 2;
+        };
         add(Action.START, newMachines(Math.max(fewest, dice.weighted(8, 6, 1, 1) + 2)));
         Fault fault = addOperationsAndFault();
         Set<Trait> traits = EnumSet.range(Trait.REQUESTS, Trait.JOBS_ONLY_CLOSE);
         traits.removeIf(trait -> dice.chance(50));
         int partitions = dice.pick(0, 8, 64, PartitionSettings.DEFAULT.count());
-        int burst = dice.chance(3) ? 2_000 : (int) dice.spread(1, 20);
+        int burst = dice.chance(3) && !kind.needsSmallWrites() ? 2_000 : (int) dice.spread(1, 20);
         long seed = dice.nextLong();
         Pace pace = pace(partitions);
         return new Script(
@@ -204,7 +232,14 @@ final class RandomScript {
         for (int left = dice.between(1, 3); left > 0 && steps.size() < ENOUGH_STEPS; left--) {
             addOperation();
         }
-        return addFault();
+        return kind == Fault.Kind.CUT_OFF_HOLDER ? addCutOffHolder() : addFault();
+    }
+
+    /** The cut ends before the operations, which could make one of its sides the last replicas. */
+    private Fault addCutOffHolder() {
+        List<Integer> replicas = steps.get(0).machines();
+        int lasts = dice.between(TAKEOVER, Exclusion.OUTAGE);
+        return beside(1, -lasts - dice.between(0, 8_000), dice.pick(replicas), dice.pick(replicas), lasts);
     }
 
     /** Replaces every replica, so that only a handoff or a stopped rollout keeps the data. */
@@ -305,8 +340,12 @@ final class RandomScript {
         int lasts = switch (kind) {
             case PAUSE, ISOLATE -> dice.chance(50) ? Exclusion.OUTAGE : dice.between(100, Exclusion.OUTAGE);
             case CUT_LINK, PACKET_LOSS -> dice.between(1_000, Script.SHORT_CUT);
+            case FULL_STATE, HUNG_DISK, SLOW_MEMBER -> dice.between(12_000, Script.SHORT_CUT);
             default -> 0;
         };
+        // A hung disk is worst in a pair, to which the step may add a member.
+        boolean early = kind == Fault.Kind.HUNG_DISK && dice.chance(50);
+        offset -= early ? Exclusion.OUTAGE : 0;
         return beside(step, offset, dice.pick(replicas), dice.pick(replicas), lasts);
     }
 

@@ -112,7 +112,7 @@ record Script(
     /**
      * The one fault.
      *
-     * @param peer the other end of a cut link
+     * @param peer the other end of a cut link, or the neighbor of a holder that is cut off
      * @param offset from the end of that step's pause; not before the pause begins
      */
     record Fault(Kind kind, int victim, int peer, int step, int offset, int lasts) {
@@ -135,6 +135,13 @@ record Script(
             PACKET_LOSS,
             /** Three pauses, after which the victim is the only survivor of a scale-down. */
             FLAPPING,
+            /** All replicas write until they are refused, and the state stays full through the remaining operations. */
+            FULL_STATE,
+            HUNG_DISK,
+            /** The victim needs seconds to confirm a write. */
+            SLOW_MEMBER,
+            /** The victim is isolated together with the peer at the moment when it gets a lease. */
+            CUT_OFF_HOLDER,
             DNS_FAILS,
             DNS_LAGS,
             /** The seed of new replicas is a load balancer, which may pick the caller. */
@@ -147,6 +154,20 @@ record Script(
             /** Returns whether the {@link Platform} has the fault, from the start of a rollout. */
             boolean isOfPlatform() {
                 return this == FIREWALL || compareTo(DNS_FAILS) >= 0;
+            }
+
+            /** Returns whether it is one of the {@link WriteFaults}. */
+            boolean isOfWrites() {
+                return compareTo(FULL_STATE) >= 0 && compareTo(CUT_OFF_HOLDER) <= 0;
+            }
+
+            boolean needsDisks() {
+                return this == HUNG_DISK || this == SLOW_MEMBER;
+            }
+
+            /** Returns whether the run's limit or its bound on a write's time leaves no room for large values and bursts. */
+            boolean needsSmallWrites() {
+                return this == FULL_STATE || needsDisks();
             }
         }
     }

@@ -38,12 +38,16 @@ record Setup(boolean tcp, int saveMillis, int megabits, int largeBytes, boolean 
         boolean slowFetch = killFollowsStart(script) ? dice.chance(60) : startFollowsStop(script) && dice.chance(20);
         int slowest = Exclusion.LEAST_MEGABITS;
         int largest = StateConfig.DEFAULTS.maxValueBytes();
-        return new Setup(
+        Kind fault = script.fault().kind();
+        Setup drawn = new Setup(
                 dice.chance(25),
-                dice.chance(30) ? (int) dice.spread(1, 50) : 0,
+                dice.chance(30) || fault.needsDisks() ? (int) dice.spread(1, 50) : 0,
                 slowFetch ? slowest : dice.pick(0, 0, 0, slowest, 100),
                 slowFetch ? largest : dice.chance(15) ? dice.pick(2_000, 10_000, largest) : 0,
                 dice.chance(40));
+        return fault.needsSmallWrites()
+                ? new Setup(drawn.tcp, drawn.saveMillis, drawn.megabits, 0, drawn.majority)
+                : drawn;
     }
 
     private static boolean startFollowsStop(Script script) {

@@ -47,6 +47,7 @@ public final class SurvivableRun {
     private final Ledger ledger;
     private final World world;
     private final Jobs jobs;
+    private final WriteFaults writeFaults;
     private final Dice dice;
     private final Map<Integer, Application> running = new TreeMap<>();
     private final StringBuilder history = new StringBuilder();
@@ -74,6 +75,7 @@ public final class SurvivableRun {
         this.world = new World(
                 clusters, script, ledger, new Database(clusters), new Bugs(script.seed() - 1), running.values());
         this.jobs = new Jobs(world);
+        this.writeFaults = new WriteFaults(world);
         this.dice = new Dice(script.seed());
     }
 
@@ -153,6 +155,10 @@ public final class SurvivableRun {
     }
 
     private void verify() {
+        if (script.hasFault(Fault.Kind.FULL_STATE)) {
+            clusters.run(CALLS_END);
+            writeFaults.verifyAndMakeRoom();
+        }
         boolean calm = script.isFaultless() && script.mishaps().equals(Mishaps.NONE);
         clusters.run((calm ? CALLS_END : REST).plusMillis(script.allLoads()));
         ledger.verifyHolders();
@@ -359,9 +365,8 @@ public final class SurvivableRun {
         int victim = fault.victim();
         boolean up = clusters.simulation().node(victim).isUp();
         Fault.Kind kind = up ? fault.kind() : Fault.Kind.NONE;
-        note(
-                victim,
-                "has the fault: " + Script.words(kind) + (kind == Fault.Kind.CUT_LINK ? " to n" + fault.peer() : ""));
+        String peer = kind == Fault.Kind.CUT_LINK ? " to n" : kind == Fault.Kind.CUT_OFF_HOLDER ? " with n" : null;
+        note(victim, "has the fault: " + Script.words(kind) + (peer == null ? "" : peer + fault.peer()));
         switch (kind) {
             case NONE -> {}
             case KILL -> {
@@ -383,6 +388,7 @@ public final class SurvivableRun {
                     after(start, () -> pause(victim, Script.FLAP_PAUSE));
                 }
             }
+            case FULL_STATE, HUNG_DISK, SLOW_MEMBER, CUT_OFF_HOLDER -> writeFaults.begin();
             case FIREWALL, DNS_FAILS, DNS_LAGS, LOAD_BALANCER, DUPLICATE_NAME, SMALLER_HEAP -> platform.setFault(kind);
         }
         after(fault.lasts(), () -> {
@@ -390,6 +396,7 @@ public final class SurvivableRun {
                 note(victim, "has the fault no longer");
             }
             clusters.heal().loss(0);
+            writeFaults.end();
             platform.setFault(Fault.Kind.NONE);
             faultPending = false;
         });

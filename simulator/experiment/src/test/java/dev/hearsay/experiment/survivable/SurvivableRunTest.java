@@ -148,10 +148,20 @@ class SurvivableRunTest {
         List<Setup> setups = scripts.stream().map(Script::setup).toList();
         assertTrue(setups.stream().anyMatch(Setup::tcp));
         assertTrue(setups.stream().anyMatch(Setup::hasStores));
-        assertTrue(setups.stream().anyMatch(setup -> setup.hasLargeValues() && setup.megabits() > 0));
+        assertEquals(
+                !kind.needsSmallWrites(),
+                setups.stream().anyMatch(setup -> setup.hasLargeValues() && setup.megabits() > 0));
         assertTrue(scripts.stream()
-                .anyMatch(script ->
-                        script.hasDefaultPartitions() && script.setup().equals(Setup.PLAIN)));
+                .anyMatch(script -> script.hasDefaultPartitions()
+                        && (kind.needsDisks() || script.setup().equals(Setup.PLAIN))));
+    }
+
+    @ParameterizedTest
+    @EnumSource(from = "FULL_STATE", to = "CUT_OFF_HOLDER")
+    void faultOfTheWritePathLosesNoWriteInARollout(Fault.Kind kind) {
+        passFirst(script -> script.hasFault(kind)
+                && script.partitions() == 0
+                && script.machines(Action.STOP).size() > 1);
     }
 
     @ParameterizedTest
