@@ -101,6 +101,8 @@ public final class Counters {
         USER_EVENTS_REPEATED,
         /** User events that were too old to tell whether they are new. */
         USER_EVENTS_STALE,
+        /** This node's user events beyond its budget for mail. Only gossip has carried them, so members may have missed them. */
+        USER_EVENTS_OVER_BUDGET,
         /** Queries heard for the first time, this node's own included. */
         QUERIES,
         /** Queries that came again. */

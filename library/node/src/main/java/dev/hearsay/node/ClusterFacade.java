@@ -16,6 +16,7 @@ import dev.hearsay.api.topic.Topic;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.coordinate.Coordinate;
+import dev.hearsay.core.dissemination.MailBatch;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.entity.NodeEntities;
 import dev.hearsay.node.feature.FeatureContext;
@@ -23,6 +24,8 @@ import dev.hearsay.node.partition.NodePartitions;
 import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.Figures;
+import dev.hearsay.node.runtime.LogLimit;
+import dev.hearsay.node.text.ControlCharacters;
 import dev.hearsay.node.topic.NodeTopics;
 import dev.hearsay.wire.WireConfig;
 import java.time.Duration;
@@ -34,9 +37,16 @@ import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The calls of {@link Cluster} that only check their arguments and go to a feature or to the core. Any thread. */
 public abstract class ClusterFacade implements Cluster {
+    private static final Logger log = LoggerFactory.getLogger(ClusterFacade.class);
+
+    /** On the loop. */
+    private final LogLimit eventsOverBudget = new LogLimit();
+
     ClusterFacade() {}
 
     abstract FeatureContext context();
@@ -81,9 +91,17 @@ public abstract class ClusterFacade implements Cluster {
         Promises promises = context().promises();
         return promises.reported(
                 "sending a user event",
-                promises.attempt(
-                        name.length() + payload.length,
-                        (node, now, out) -> node.fire(name, content, coalesce, now, out)));
+                promises.attempt(name.length() + payload.length, (node, now, out) -> {
+                    if (!node.fire(name, content, coalesce, now, out) && eventsOverBudget.pass(now)) {
+                        log.warn(
+                                "member '{}' sends more than {} MiB of user events a second, to all members together."
+                                        + " Members may miss the event '{}'{}. Publish such a flow on a topic",
+                                context().name(),
+                                MailBatch.BYTES_PER_SECOND >> 20,
+                                ControlCharacters.escape(name),
+                                eventsOverBudget.takeHeldBack());
+                    }
+                }));
     }
 
     @Override

@@ -29,6 +29,7 @@ public final class AnnouncedPeers implements Peers {
             case HEARTBEATS -> announced.contains(Capability.HEARTBEATS);
             case COMPACT_ACKS -> announced.contains(Capability.COMPACT_ACKS);
             case WAVES -> announced.contains(Capability.WAVES);
+            case BUSY_NOTICES -> announced.contains(Capability.BUSY_NOTICES);
             case DATAGRAMS -> !Trailer.acceptsTcp(member.meta());
         };
     }

@@ -57,7 +57,10 @@ public enum Capability {
     STATE_LINKS("state-links"),
 
     /** Its maps of partitions can follow {@link Trailer#NOT_SERVING}, and it takes turns at locks. Only members of 0.10.0 ask. */
-    SERVING("serving");
+    SERVING("serving"),
+
+    /** See {@link Peers.Ability#BUSY_NOTICES}. */
+    BUSY_NOTICES("busy-notices");
 
     private static final Set<Capability> OURS =
             Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(HEARTBEATS, REQUEST_HEADERS)));

@@ -15,6 +15,7 @@ import dev.hearsay.core.membership.Sampling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Fills packets with hot updates: beside every packet that is sent anyway, and in packets of their own to a few random
@@ -164,25 +165,30 @@ public final class Gossip {
     /**
      * Sends a message straight to up to {@value #MAIL} members (direct mail: Demers et al. 1987, section 1.2). Gossip
      * reaches the members that this misses.
-     *
-     * @return to how many members it went
      */
-    public int mail(Message message, Outbox out) {
-        List<Member> members =
-                Sampling.pickLive(table, MAIL, random, m -> !m.name().equals(self));
-        for (Member member : members) {
+    public void mail(Message message, Outbox out) {
+        for (Member member : Sampling.pickLive(table, MAIL, random, m -> !m.name().equals(self))) {
             sendTo(member, List.of(message), out);
         }
-        return members.size();
     }
 
     /** Mails this node's own news: to all members of a {@linkplain Dissemination#SMALL_POOL small pool}. */
     public void mailOwn(Message message, Outbox out) {
+        mailOwn(message, member -> true, out);
+    }
+
+    /** The same, but in a small pool only to the members that are wanted. */
+    void mailOwn(Message message, Predicate<Member> wanted, Outbox out) {
         if (dissemination.mailReachesAll()) {
-            mailToAll(member -> List.of(message), out);
+            mailToAll(member -> wanted.test(member) ? List.of(message) : List.of(), out);
         } else {
             mail(message, out);
         }
+    }
+
+    /** Returns to how many members this node's own mail goes. */
+    int ownReceivers() {
+        return dissemination.mailReachesAll() ? table.live() - 1 : MAIL;
     }
 
     /** Sends each live member its packet, unless that is empty. */

@@ -25,6 +25,8 @@ public interface Peers {
         COMPACT_ACKS,
         /** It takes part in {@link dev.hearsay.core.dissemination.Waves}: it reads the mark of mail, and compares lists. */
         WAVES,
+        /** It sends and reads the notices of {@link dev.hearsay.core.dissemination.BusyMembers}. */
+        BUSY_NOTICES,
         /** It sends packets over UDP, so a packet to another member takes no connection. */
         DATAGRAMS
     }

@@ -29,6 +29,11 @@ public sealed interface StateFrame {
     record News(List<Pushed> entries, List<Long> announced, List<Long> large) implements StateFrame {
         /** An empty frame. */
         public static final News NOTHING = new News(List.of(), List.of(), List.of());
+
+        /** Returns whether the writer of these entries has sent them to all members. */
+        public boolean isMail() {
+            return !entries.isEmpty() && entries.get(0).hops() == Pushed.MAILED;
+        }
     }
 
     /**

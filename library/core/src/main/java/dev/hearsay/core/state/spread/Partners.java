@@ -209,6 +209,12 @@ public final class Partners {
         return table.size() <= 1;
     }
 
+    /** Returns whether this node sends packets over UDP. Otherwise each receiver takes a connection. */
+    boolean hasDatagrams() {
+        Member me = table.find(self);
+        return me != null && peers.can(me, Ability.DATAGRAMS);
+    }
+
     /** Returns the number of live members, whether they take part or not. */
     public int live() {
         return table.live();

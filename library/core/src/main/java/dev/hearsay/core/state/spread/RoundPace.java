@@ -12,12 +12,18 @@ import dev.hearsay.core.dissemination.TokenBucket;
 final class RoundPace {
     private static final int ARRIVALS_PER_SECOND = 16;
 
+    /** Other members' new entries make a heavy flow once they are half a second ahead of this rate, which is about gossip's packets. */
+    private static final int HEAVY_PER_SECOND = 100;
+
+    /** How long a flow stays heavy. A member that has fallen behind hears less than is written. */
+    private static final long HEAVY_NANOS = 10_000_000_000L;
+
     /** What a round is for, which decides how long it gathers news in a steady flow. */
     enum Round {
         /** It has this node's new write, or fills a packet anyway. */
         URGENT(1),
         /** It announces what all should have by mail, so it rarely prompts a request. */
-        REPAIR(5),
+        REPAIR(6),
         /** Most of its packets prompt a request and an answer. At this pace, a member sends under 100 packets a second. */
         GOSSIP(14);
 
@@ -30,7 +36,11 @@ final class RoundPace {
     }
 
     private final TokenBucket arrivals = new TokenBucket(ARRIVALS_PER_SECOND);
+    private final TokenBucket entries = new TokenBucket(HEAVY_PER_SECOND);
     private final long shortPause;
+
+    private boolean wasHeavy;
+    private long heavyAt;
 
     private boolean hadArrival;
     private long lastArrival;
@@ -45,6 +55,11 @@ final class RoundPace {
 
     /** Notes that another member has brought a new entry. */
     void onNews(long now) {
+        if (!entries.halfFull(now)) {
+            wasHeavy = true;
+            heavyAt = now;
+        }
+        entries.drain(1);
         if (!hadArrival || now - lastArrival >= shortPause) {
             hadArrival = true;
             lastArrival = now;
@@ -56,6 +71,11 @@ final class RoundPace {
     /** A steady flow begins when the bucket is empty, and ends when it is half full again. */
     private boolean isSteady(long now) {
         return steady && !arrivals.halfFull(now);
+    }
+
+    /** Returns whether other members write so much that their mail would take more packets than gossip. */
+    boolean isHeavy(long now) {
+        return wasHeavy && now - heavyAt < HEAVY_NANOS;
     }
 
     void onRound(long now) {
