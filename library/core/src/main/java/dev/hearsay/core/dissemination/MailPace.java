@@ -30,6 +30,11 @@ public final class MailPace {
         return pause == 0 ? 0 : Math.max(0, pause - (now - sentAt));
     }
 
+    /** Returns whether the last mail is younger than that. */
+    public boolean hasSentWithin(long nanos, long now) {
+        return sent > 0 && now - sentAt < nanos;
+    }
+
     /**
      * Notes that so many packets have left, to all members together.
      *
