@@ -2,6 +2,7 @@ package dev.hearsay.spring;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.IncomingQuery;
+import dev.hearsay.api.internal.Encoding;
 import dev.hearsay.api.message.Request;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
@@ -97,7 +98,7 @@ final class ListenerTarget {
     }
 
     byte[] encode(@Nullable Object value) {
-        return value == null ? new byte[0] : reply.encode(value);
+        return value == null ? new byte[0] : Encoding.ofMessage(reply, value);
     }
 
     /** Calls the method. The stage has its value or its exception. */

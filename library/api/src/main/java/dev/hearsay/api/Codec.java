@@ -7,7 +7,8 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * Converts an application's values to bytes and back. All members that use a collection need codecs that understand
- * each other. Any thread may call a codec. It may keep and change the arrays that it is given.
+ * each other. Any thread may call a codec. It may keep and change the arrays that it is given, and reuse
+ * the array that it returns, which Hearsay copies before the calling thread goes on.
  *
  * @param <V> the type of the values
  */

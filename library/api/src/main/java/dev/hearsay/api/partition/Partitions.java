@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.internal.Encoding;
 import dev.hearsay.api.message.RequestType;
 import java.time.Duration;
 import java.util.List;
@@ -280,7 +281,7 @@ public interface Partitions extends AutoCloseable {
         default <T> Builder onRelease(Codec<T> codec, IntFunction<T> action) {
             requireNonNull(codec, "codec is null");
             requireNonNull(action, "action is null");
-            return onRelease(partition -> codec.encode(action.apply(partition)));
+            return onRelease(partition -> Encoding.of(codec, action.apply(partition)));
         }
 
         /** Like {@link #onAcquire(BiConsumer)}, for an application that hands nothing over, such as one with a database. */
@@ -314,7 +315,8 @@ public interface Partitions extends AutoCloseable {
         default <T> Builder onConflict(Codec<T> codec, BinaryOperator<T> merge) {
             requireNonNull(codec, "codec is null");
             requireNonNull(merge, "merge is null");
-            return onConflict((ours, theirs) -> codec.encode(merge.apply(codec.decode(ours), codec.decode(theirs))));
+            return onConflict(
+                    (ours, theirs) -> Encoding.of(codec, merge.apply(codec.decode(ours), codec.decode(theirs))));
         }
 
         /**

@@ -3,6 +3,7 @@ package dev.hearsay.node.entity;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.entity.StaleEntityException;
+import dev.hearsay.api.internal.Encoding;
 import dev.hearsay.api.message.Refusal;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.KeyRequest;
@@ -185,8 +186,8 @@ final class EntityHost<E> {
             handlerStarted = true;
             // The reply may be a part of the entity, so it is encoded within the turn.
             return requireNonNull(handler.code().handle(entity, payload), "the handler returned no stage")
-                    .thenApply(reply -> Envelope.reply(
-                            reply == null ? new byte[0] : type.reply().encode(reply)));
+                    .thenApply(reply ->
+                            Envelope.reply(reply == null ? new byte[0] : Encoding.ofMessage(type.reply(), reply)));
         }
 
         private E load() throws Exception {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.entity.Entities;
+import dev.hearsay.api.internal.Encoding;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.node.callback.EntityThread;
@@ -23,7 +24,7 @@ final class EntitySender<E> implements Entities<E> {
         requireNonNull(type, "type is null");
         requireNonNull(payload, "payload is null");
         checkSize("key", key.getBytes(UTF_8).length, MAX_KEY_BYTES);
-        byte[] bytes = requireNonNull(type.request().encode(payload), "the codec returned null");
+        byte[] bytes = Encoding.ofMessage(type.request(), payload);
         checkSize("payload", bytes.length, MAX_PAYLOAD_BYTES);
         return partitions.request(key, Envelope.carrier(type), Envelope.request(bytes, EntityThread.isCurrent()));
     }

@@ -3,6 +3,7 @@ package dev.hearsay.node.entity;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.internal.Encoding;
 import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.node.callback.Replies;
@@ -57,7 +58,7 @@ final class Envelope {
     private record ReplyCodec<R>(RequestType<?, R> type) implements Codec<R> {
         @Override
         public byte[] encode(R value) {
-            return reply(type.reply().encode(value));
+            return reply(Encoding.ofMessage(type.reply(), value));
         }
 
         @Override

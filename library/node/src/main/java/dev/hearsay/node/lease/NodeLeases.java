@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.internal.CooldownStore;
+import dev.hearsay.api.internal.Encoding;
 import dev.hearsay.api.lease.Claim;
 import dev.hearsay.api.lease.Holder;
 import dev.hearsay.api.lease.Lease;
@@ -346,7 +347,7 @@ public final class NodeLeases implements Leases, HandsOver {
         checkLease(name);
         byte[] body;
         try {
-            body = requireNonNull(type.request().encode(payload), "the codec returned null");
+            body = Encoding.ofMessage(type.request(), payload);
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }

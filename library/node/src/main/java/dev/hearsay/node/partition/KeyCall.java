@@ -3,6 +3,7 @@ package dev.hearsay.node.partition;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.internal.Encoding;
 import dev.hearsay.api.message.Refusal;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestType;
@@ -81,7 +82,7 @@ record KeyCall(String key, String name, byte[] payload) {
             }
             return result.thenApply(value -> BinaryWriter.tagged(
                             Outcome.REPLY.ordinal(),
-                            value == null ? new byte[0] : type.reply().encode(value)))
+                            value == null ? new byte[0] : Encoding.ofMessage(type.reply(), value)))
                     .exceptionally(failure -> replyTo(carrier.from(), Promises.cause(failure)));
         }
 

@@ -4,6 +4,7 @@ import static dev.hearsay.wire.binary.Width.U16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.internal.Encoding;
 import dev.hearsay.api.message.HandlerFailedException;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.NoHandlerException;
@@ -59,7 +60,7 @@ final class KeyRequests {
 
     /** See {@link Partitions#request}. Any thread. */
     <Q, R> CompletableFuture<R> start(String key, RequestType<Q, R> type, Q payload) {
-        byte[] bytes = requireNonNull(type.request().encode(payload), "the codec returned null");
+        byte[] bytes = Encoding.ofMessage(type.request(), payload);
         checkSize("key", key.getBytes(UTF_8).length, U16.max());
         checkSize("payload", bytes.length, MAX_PAYLOAD_BYTES);
         byte[] body = new KeyCall(key, type.name(), bytes).encode();

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.internal.Encoding;
 import dev.hearsay.api.internal.ProtocolHandler;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestHandler;
@@ -214,7 +215,7 @@ public final class Requests implements HandsOver, Links.Receiver {
     }
 
     static <V> byte[] encode(String what, Codec<V> codec, V value) {
-        byte[] bytes = requireNonNull(codec.encode(value), "the codec returned null");
+        byte[] bytes = Encoding.ofMessage(codec, value);
         if (bytes.length > Request.MAX_BYTES) {
             throw new IllegalArgumentException(
                     what + " has " + bytes.length + " bytes: must have at most " + Request.MAX_BYTES + " (16 MiB)");

@@ -13,6 +13,7 @@ import dev.hearsay.api.State.SharedRegister;
 import dev.hearsay.api.State.SharedSet;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
+import dev.hearsay.api.internal.Encoding;
 import dev.hearsay.api.internal.HearsayArgumentException;
 import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.core.Bytes;
@@ -424,12 +425,7 @@ public final class SharedTypes {
      * @throws IllegalArgumentException if the codec returns null
      */
     private static <V> Bytes encode(Codec<V> codec, String what, V value) {
-        byte[] bytes = codec.encode(requireNonNull(value, () -> what + " is null"));
-        if (bytes == null) {
-            throw new IllegalArgumentException("the codec " + codec.getClass().getName() + " encodes a "
-                    + value.getClass().getName() + " as null: must be bytes, none for an empty value");
-        }
-        return Bytes.adopt(bytes);
+        return Bytes.adopt(Encoding.of(codec, requireNonNull(value, () -> what + " is null")));
     }
 
     /**

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.internal.Encoding;
 import dev.hearsay.api.internal.HearsayStateException;
 import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.api.message.MessageConfig;
@@ -171,14 +172,12 @@ public final class NodeTopics implements HandsOver {
 
         @Override
         public CompletableFuture<Void> publish(T payload) {
-            byte[] encoded = codec.encode(requireNonNull(payload, "payload is null"));
+            byte[] encoded = Encoding.of(codec, requireNonNull(payload, "payload is null"));
             if (encoded.length > MAX_BYTES) {
                 throw new IllegalArgumentException(
                         "message has " + encoded.length + " bytes: a topic takes at most " + MAX_BYTES + " (1 MiB)");
             }
-            // An application's codec may reuse its array.
-            byte[] bytes = codec.equals(Codec.BYTES) || codec.equals(Codec.TEXT) ? encoded : encoded.clone();
-            return queue.publish(name, bytes);
+            return queue.publish(name, encoded);
         }
 
         @Override
