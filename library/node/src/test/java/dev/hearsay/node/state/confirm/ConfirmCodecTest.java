@@ -46,7 +46,8 @@ class ConfirmCodecTest {
 
     @Test
     void requestHasTheDocumentedBytes() {
-        byte[] entry = StateCodec.encode(ENTRY);
+        byte[] entry = new byte[StateCodec.size(ENTRY)];
+        StateCodec.encode(ENTRY, entry, 0);
         assertBytes(
                 ".07 00000003 000000016e 000000016d 000000016b 00000001 %08x".formatted(entry.length)
                         + HexFormat.of().formatHex(entry),
