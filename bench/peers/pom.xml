@@ -18,7 +18,7 @@
     <enforcer.skip>true</enforcer.skip>
     <hazelcast.version>5.7.0</hazelcast.version>
     <jgroups.version>5.5.9.Final</jgroups.version>
-    <pekko.version>1.7.1</pekko.version>
+    <pekko.version>2.1.0</pekko.version>
     <!-- ScaleCube brings this line of Netty. -->
     <netty.version>4.1.122.Final</netty.version>
     <scalecube.version>2.7.10</scalecube.version>

@@ -91,6 +91,8 @@ enum PeerSystem {
                 JAVA,
                 "-XX:+UseSerialGC",
                 "-Xmx512m",
+                // Pekko needs this package.
+                "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
                 "-Djava.net.preferIPv4Stack=true",
                 "-cp",
                 THEIRS,

@@ -16,8 +16,9 @@ public final class MapBench {
     private static final int[][] LOADS = {{200_000, 20}, {80_000, 300}, {20_000, 2_000}, {1_500, 16_000}, {375, 64_000}
     };
 
-    /** Hazelcast asks for these packages. */
+    /** Hazelcast and Pekko ask for these packages. */
     private static final List<String> OPENED = List.of(
+            "java.base/jdk.internal.misc",
             "java.base/jdk.internal.ref",
             "java.base/java.lang",
             "java.base/sun.nio.ch",

@@ -74,6 +74,8 @@ public final class ShardingBench {
                 system));
         if (system.equals("hazelcast")) {
             command.addAll(1, HAZELCAST_OPTIONS);
+        } else if (system.equals("pekko")) {
+            command.add(1, "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED");
         }
         return command;
     }
