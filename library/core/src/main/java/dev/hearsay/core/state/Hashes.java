@@ -42,11 +42,6 @@ public final class Hashes extends AbstractList<Long> implements RandomAccess {
         hashes[size++] = hash;
     }
 
-    /** Empties the list and keeps its capacity. */
-    public void reset() {
-        size = 0;
-    }
-
     /** Returns a copy of a range. */
     public Hashes slice(int from, int to) {
         return new Hashes(Arrays.copyOfRange(hashes, from, Math.min(to, size)));
