@@ -93,7 +93,7 @@ class VersionsOverSocketsTest {
     void a_later_record_behind_the_tags_is_counted_once_and_costs_nothing() throws Exception {
         Cluster node = nodes.start("now");
         try (DatagramSocket later = socket()) {
-            String meta = "ff81a161a162" + "48530102ef7e" + "48530203010203";
+            String meta = "ff81a161a162" + "48530102effe" + "48530203010203";
             for (int i = 0; i < 3; i++) {
                 announce(node, later, "later", 1, meta, Versions.SERF);
             }

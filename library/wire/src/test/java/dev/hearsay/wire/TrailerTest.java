@@ -58,11 +58,11 @@ class TrailerTest {
         }
     }
 
-    /** Without the two highest bits, a member of 0.10.0 would compute other owners, and take no turns. */
+    /** Without the bits 13 and 14, a member of 0.10.0 would compute other owners, and take no turns. */
     @Test
     void a_member_announces_what_the_last_release_looks_for() {
         assertEquals(
-                "ff80" + "48530102ef7e",
+                "ff80" + "48530102effe",
                 Tags.encode(Map.of(), Capability.ours()).toString());
     }
 

@@ -103,6 +103,8 @@ class ReusedArrayTest implements OneSeed {
         List<Partitions> both = new ArrayList<>();
         for (Cluster member : List.of(one, other)) {
             both.add(member.partitions()
+                    .amongHolders()
+                    .onConflictKeepOlder()
                     .onAcquire(codec, (partition, state) -> state.ifPresent(value -> received.put(partition, value)))
                     .onRelease(codec, partition -> partition)
                     .onRequest(echo, request -> request.payload())

@@ -28,6 +28,12 @@ public final class LinkAccess {
         return builder;
     }
 
+    /** Makes some members announce no notices that they are busy, like those of 0.10.0. */
+    public static SimulatedClustersBuilder withoutBusyNotices(SimulatedClustersBuilder builder, IntPredicate members) {
+        builder.withheld = node -> members.test(node) ? Set.of(Capability.BUSY_NOTICES) : Set.of();
+        return builder;
+    }
+
     /** Makes all members announce no links, so that shared state takes streams. */
     public static SimulatedClustersBuilder withoutLinks(SimulatedClustersBuilder builder) {
         builder.withheld = node -> Set.of(Capability.LINKS);
