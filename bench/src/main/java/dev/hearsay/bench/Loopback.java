@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 
 /**
  * Many nodes in this JVM over loopback sockets, LAN preset. Each has an address of its own, 127.1.a.b, and joins through the
@@ -25,6 +26,7 @@ public final class Loopback implements AutoCloseable {
     private static final int REPORT_SECONDS = 5;
 
     private final int size;
+    private final UnaryOperator<Hearsay.Builder> settings;
     private final List<Cluster> nodes = new ArrayList<>();
     private final AtomicInteger complete = new AtomicInteger();
     private final AtomicInteger suspicions = new AtomicInteger();
@@ -32,7 +34,13 @@ public final class Loopback implements AutoCloseable {
 
     /** So many nodes with the LAN preset. */
     public Loopback(int size) {
+        this(size, UnaryOperator.identity());
+    }
+
+    /** The same with further settings. */
+    public Loopback(int size, UnaryOperator<Hearsay.Builder> settings) {
         this.size = size;
+        this.settings = settings;
     }
 
     /**
@@ -92,7 +100,7 @@ public final class Loopback implements AutoCloseable {
     }
 
     private Cluster start(int index) {
-        Cluster node = Hearsay.builder()
+        Cluster node = settings.apply(Hearsay.builder())
                 .name("node-" + index)
                 .bind(address(index), PORT)
                 .tag("role", "bench")

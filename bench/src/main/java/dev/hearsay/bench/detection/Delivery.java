@@ -35,7 +35,8 @@ public final class Delivery {
     private static final long ROUND_MILLIS = 500;
 
     private static final String COLD = "cold";
-    private static final List<String> PARTS = List.of(COLD, "20", "100", "state");
+    private static final String FLOW = "flow";
+    private static final List<String> PARTS = List.of(COLD, "20", "100", "state", FLOW);
 
     /** Our system comes first. */
     private record Row(String part, String title, Carrier carrier, int size, List<PeerSystem> systems) {}
@@ -57,12 +58,21 @@ public final class Delivery {
 
     private Delivery() {}
 
-    /** Arguments: the parts to measure (all): cold, 20, 100, state. */
+    /** Arguments: the parts to measure (all): cold, 20, 100, state, flow. */
     public static void main(String[] args) throws Exception {
         List<String> parts = args.length == 0 ? PARTS : Arrays.asList(args);
         if (!PARTS.containsAll(parts)) {
             throw new IllegalArgumentException("parts are " + parts + ": must be some of " + PARTS);
         }
+        if (parts.stream().anyMatch(part -> !part.equals(FLOW))) {
+            timeSingleItems(parts);
+        }
+        if (parts.contains(FLOW)) {
+            FlowDelivery.run();
+        }
+    }
+
+    private static void timeSingleItems(List<String> parts) throws IOException, InterruptedException {
         Delivery delivery = new Delivery();
         try {
             delivery.measure(parts);

@@ -7,6 +7,7 @@ import dev.hearsay.api.UserEvent;
 import dev.hearsay.bench.Loopback;
 import dev.hearsay.core.Bytes;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -24,8 +25,9 @@ final class OneJvm implements Stopwatch.Sender {
     }
 
     /** Starts so many nodes, and returns when each sees all others. They run until the JVM ends. */
-    static OneJvm start(int size, Consumer<String> heard) throws InterruptedException {
-        Loopback pool = new Loopback(size);
+    static OneJvm start(int size, boolean encrypted, Consumer<String> heard) throws InterruptedException {
+        String key = Base64.getEncoder().encodeToString(new byte[32]);
+        Loopback pool = new Loopback(size, builder -> encrypted ? builder.encrypt(key) : builder);
         if (Double.isNaN(pool.converge(GIVE_UP_SECONDS))) {
             throw new IllegalStateException("the nodes do not find each other");
         }
