@@ -271,6 +271,11 @@ final class Application {
         }
     }
 
+    /** Makes one write of the {@link SteadyWrites}. */
+    void writeOne() {
+        track("a write of a flow", write(newValues(1)));
+    }
+
     /** Writes the data that each later replica must have when it becomes ready, and returns the number of keys. */
     int loadInitialData() {
         Map<String, String> values = newValues(script.fault().kind().isOfPlatform() ? Platform.KEYS : 1);
