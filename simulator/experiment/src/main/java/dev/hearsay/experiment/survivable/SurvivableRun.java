@@ -141,6 +141,7 @@ public final class SurvivableRun {
             if (index == script.mishaps().step()) {
                 scheduleOutage(step.pause() + script.mishaps().offset());
             }
+            SteadyWrites.beforeStep(world, index);
             clusters.run(Duration.ofMillis(step.pause()));
             // A step can be over in milliseconds, which the steady customers would miss.
             serveEverywhere();
