@@ -359,8 +359,9 @@ public interface Cluster extends AutoCloseable {
     CompletableFuture<Boolean> forceLeave(String name, boolean prune);
 
     /**
-     * Sends an event to all members (Serf's user event). Each member hears it once, this one included. Gossip reaches
-     * nearly all members at once. The others get the event with their next push/pull, unless
+     * Sends an event to all members (Serf's user event). Each member hears it once, this one included. Among up to 128
+     * members it goes straight to all, unless these copies exceed 8 MiB a second, which is logged. Gossip reaches
+     * nearly all others. The rest get the event with their next push/pull, unless
      * {@link #MAX_REMEMBERED_EVENTS} later ones have come in between.
      *
      * @param name what has happened; an event has at most 512 bytes by default. Its encoding takes 30 to 40 of
