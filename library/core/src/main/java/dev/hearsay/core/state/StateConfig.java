@@ -16,7 +16,8 @@ import java.time.Duration;
  *     rounds) of the members hears of it only in an exchange
  * @param roundNanos the pause between rounds; default 10 ms. The first round comes after
  *     {@link dev.hearsay.core.Config#forwardDelayNanos()}. While other members' writes come more than 16 times a second,
- *     the pause is up to 14 times as long, unless a round has an own write or fills a packet
+ *     the pause is up to 14 times as long, unless a round has an own write or fills a packet. Among up to 128 members,
+ *     a small own write goes to all without waiting for a round, unless a member cannot keep up
  * @param exchangeNanos how often a member compares its state with another, default 1 s. A comparison costs about 100
  *     bytes. Members whose acks show that they are in sync compare more rarely, and so do those in a flood of writes
  * @param bytesPerSecond the most bytes of entries that this member sends in all. The default, {@link #UNCAPPED},
