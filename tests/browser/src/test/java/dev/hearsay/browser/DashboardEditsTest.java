@@ -163,6 +163,38 @@ class DashboardEditsTest extends DashboardFixture {
         usable("tags", "#tags-form");
     }
 
+    @Test
+    void wholeCollectionsAreDeletedAfterAConfirmation() throws Exception {
+        send(11, "PUT", "/v1/state/maps/doomed/k", "{\"value\":\"v\"}");
+        send(11, "POST", "/v1/state/sets/doomed/add", "{\"element\":\"e\"}");
+        send(11, "POST", "/v1/state/counters/doomed/add", "{\"amount\":7}");
+        live(11, "#/state/map/doomed");
+        browser.click("#entries-clear").click("[data-action=dialog-cancel]");
+        assertEquals(1, read("maps/doomed").get("size").asInt());
+        usable("collection", "#entries-clear");
+        for (String type : new String[] {"map", "set", "counter"}) {
+            go("#/state/" + type + "/doomed").says("#entries-title", type);
+            browser.click(type.equals("counter") ? "[data-action=delete]" : "#entries-clear");
+            browser.click("[data-action=dialog-confirm]").says("#entries-problem", "Deleted the " + type + " 'doomed'");
+            assertEquals(0, read(type + "s/doomed").get(type.equals("counter") ? "value" : "size").asInt());
+        }
+        go("#/state/map/hearsay.board%2Ftasks").says("#entries-form", "Hearsay keeps this map for itself");
+    }
+
+    @Test
+    void deletingTheOnlyEntryOfTheLastPageTurnsBack() throws Exception {
+        for (int i = 100; i <= 150; i++) {
+            send(11, "PUT", "/v1/state/maps/paged/k" + i, "{\"value\":\"v\"}");
+        }
+        live(11, "#/state");
+        browser.type("#open-name", "paged").click("#open-form button").says("#entries-note", "Page 1");
+        assertEquals(0, browser.all("#open-name:user-invalid").size());
+        put("k100", "w", "");
+        browser.click("#entries-after").click("[data-key=k150] [data-action=delete]");
+        browser.click("[data-action=dialog-confirm]").says("#entries", "k100").says("#entries-problem", "Deleted k150");
+        assertEquals("", browser.run("return document.querySelector('#write-result').textContent"));
+    }
+
     private void put(String key, String value, String ttl) {
         browser.type("#write-key", key).type("#write-ttl", ttl);
         save(value).find("[data-key=" + key + "]");

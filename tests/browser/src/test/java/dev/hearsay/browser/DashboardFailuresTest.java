@@ -2,6 +2,7 @@ package dev.hearsay.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.agent.AgentProcess;
 import dev.hearsay.net.Await;
@@ -24,7 +25,7 @@ class DashboardFailuresTest extends DashboardFixture {
             live(21, "#/services");
             browser.says("#instances", "passing");
             go("#/query");
-            ask("two", "", "2s").says("#query-silent", "two (silent)");
+            ask("two", "", "2s").says("#query-silent", "two (acknowledged, but no handler answered)");
             two.kill();
             go("#/services").says("#instances", "critical");
             go("#/services/other").says("#instances-none", "critical while it is failed");
@@ -68,6 +69,7 @@ class DashboardFailuresTest extends DashboardFixture {
         try (AgentProcess waiting = agent("waiting", 24, "-bootstrap=never", "-retry-join=" + NET + 25)) {
             browser.size(1280, 900).open(page(24).resolve("#/members/somebody"));
             String name = browser.text("#advice a");
+            browser.says("#connection-text", "still joining");
             browser.says("#member-status", "Nothing is known yet");
             go("#/members").find("#page-members");
             assertFalse(browser.all("#counts").get(0).isDisplayed(), waiting.log());
@@ -75,6 +77,38 @@ class DashboardFailuresTest extends DashboardFixture {
             browser.open(URI.create(browser.find("#advice a").getDomProperty("href")));
             assertEquals(name, browser.text(":target"));
             browser.says("h1", "Conditions").picture("manual-condition");
+        }
+    }
+
+    @Test
+    void anAgentThatIsFrozenOrJoiningIsNotLive() throws Exception {
+        try (AgentProcess frozen = agent("frozen", 29)) {
+            live(29, "#/members");
+            frozen.pause();
+            phase("away");
+            assertFalse(browser.text("#connection").contains("healthy"));
+            usable("frozen", "#connection");
+            frozen.resume();
+            phase("live");
+            frozen.kill();
+            phase("away");
+        }
+        try (AgentProcess joining = agent("frozen", 29, "-bootstrap=never", "-retry-join=" + NET + 25)) {
+            browser.says("#connection-text", "still joining its cluster. The page shows the state of");
+            assertFalse(browser.text("#connection").contains("No answer"), joining.log());
+            usable("joining", "#connection");
+        }
+    }
+
+    @Test
+    void theConditionsOfOtherMembersAreAClickAway() throws Exception {
+        try (AgentProcess well = agent("well", 30);
+                AgentProcess voter = agent("voter", 31, "-join=" + NET + 30, "-voters=voter,gone,lost")) {
+            live(30, "#/members");
+            row("voter", "alive");
+            browser.click("#doctor-submit").says("#doctor-result", "2 members answered");
+            assertTrue(browser.text("#doctor-findings").contains("voter reports"), well.log() + voter.log());
+            usable("doctor", "#doctor-findings");
         }
     }
 

@@ -52,8 +52,9 @@ abstract class DashboardFixture {
 
     /** Checks the page at a laptop's and a phone's size, and keeps pictures of that element on both. */
     void usable(String name, String css) throws IOException {
-        browser.accessible(name).fits().picture("dashboard-" + name);
-        browser.size(360, 740).run("document.querySelector(arguments[0]).scrollIntoView({block: 'center'})", css);
+        browser.size(1280, 800).accessible(name).fits().picture("dashboard-" + name);
+        browser.size(360, 740).fits().size(390, 844);
+        browser.run("document.querySelector(arguments[0]).scrollIntoView({block: 'center'})", css);
         browser.fits().picture("dashboard-" + name + "-phone").size(1280, 900);
     }
 

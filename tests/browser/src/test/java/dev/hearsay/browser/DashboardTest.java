@@ -62,7 +62,7 @@ class DashboardTest extends DashboardFixture {
             row("orders-3", "alive");
             browser.click("tr[data-name=orders-3] a")
                     .says("#member-history", "failed")
-                    .says("#member-history", "joined");
+                    .says("#member-history", "is back after a restart");
             browser.accessible("a member's page").picture("dashboard-member");
             again.leave();
             browser.says("#member-status", "left");
@@ -77,6 +77,14 @@ class DashboardTest extends DashboardFixture {
             restarting.signal("TERM");
             browser.says("#member-history", "orders-5 has stopped and will be back");
         }
+        try (AgentProcess back = agent("orders-5", 5, "-join=" + NET + 1)) {
+            browser.says("#member-history", "orders-5 is back after a restart");
+            assertFalse(browser.text("#member-history").contains("tags"), back.log());
+            send(5, "PATCH", "/v1/agent/tags", "{\"set\":{\"zone\":\"c\"}}");
+            browser.says("#member-history", "orders-5 changed its tags");
+            usable("history", "#member-history");
+            go("#/events").type("#events-filter", "orders-5 is back").says("#events-note", "Showing 1 of");
+        }
     }
 
     @Test
@@ -84,6 +92,7 @@ class DashboardTest extends DashboardFixture {
         live(1, "#/events");
         browser.type("#event-name", "deploy").type("#event-payload", "v2").click("#event-submit");
         browser.says("#events", "deploy").says("#events", "v2");
+        browser.type("#events-filter", "event v2").says("#events-note", "Showing 1 of");
         browser.click("#event-submit").accessible("the page of events");
     }
 
@@ -193,6 +202,16 @@ class DashboardTest extends DashboardFixture {
         browser.run("location.hash = '#/members/orders-2'");
         browser.says("#member-services", "web critical");
         send(2, "DELETE", "/v1/agent/services/web", "");
+    }
+
+    @Test
+    void aLinkFromAMembersPageShowsItsServiceDespiteAnEarlierFilter() throws Exception {
+        send(1, "POST", "/v1/agent/services", "{\"name\":\"linked\"}");
+        live(1, "#/services");
+        browser.type("#services-filter", "passing").says("#instances", "linked");
+        browser.type("#services-filter", "nothing").says("#instances-none", "No instance matches");
+        go("#/members/orders-1").click("#member-services a").says("#instances", "linked");
+        send(1, "DELETE", "/v1/agent/services/linked", "");
     }
 
     @Test
@@ -350,6 +369,7 @@ class DashboardTest extends DashboardFixture {
             browser.open(page(6));
             phase("denied");
             browser.accessible("the form for the token");
+            browser.find("#token-input").sendKeys(Keys.ESCAPE, Keys.ESCAPE);
             browser.type("#token-input", "another-token-than-it")
                     .click("#token-submit")
                     .says("#token-problem", "refused");

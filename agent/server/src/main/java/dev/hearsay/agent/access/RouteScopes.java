@@ -34,7 +34,7 @@ public final class RouteScopes {
         OWN.add(Scope.ADMIN, "GET", "state/backup");
         OWN.add(Scope.ADMIN, "PATCH", "agent/tags tasks/{id}");
         OWN.add(Scope.ADMIN, "POST", """
-                /mcp join leave members/{name}/force-leave events queries state/sets/{set}/add
+                /mcp join leave doctor members/{name}/force-leave events queries state/sets/{set}/add
                 state/sets/{set}/remove state/counters/{name}/add tasks tasks/{id}/actions board/messages
                 board/notes models/{name}/start models/{name}/average models/{name}/finish models/{name}/scores""");
         OWN.add(Scope.ADMIN, "PUT", """

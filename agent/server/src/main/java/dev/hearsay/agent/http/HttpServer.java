@@ -57,9 +57,8 @@ public final class HttpServer implements AutoCloseable {
         this.first = address.getAddress().isLoopbackAddress() ? new FirstConnection(socket) : null;
         this.recording = Recording.of(cluster);
         this.subscriptions = List.of(
-                cluster.listen(new ClusterFeed(recording.feed())),
+                cluster.listen(new ClusterFeed(cluster, recording.feed(), recording.history())),
                 cluster.listen(recording.sampler()),
-                cluster.listen(recording.history()),
                 agent.readEachSecond(recording.sampler()::onReading));
     }
 

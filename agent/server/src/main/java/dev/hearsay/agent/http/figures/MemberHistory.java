@@ -1,7 +1,6 @@
 package dev.hearsay.agent.http.figures;
 
 import dev.hearsay.agent.http.json.Field;
-import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.core.Address;
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * events of a member, and {@value #MAX_EVENTS} in all. The oldest goes first, so a flapping member pushes out its own
  * past before that of others. Thread-safe.
  */
-public final class MemberHistory implements Cluster.Listener {
+public final class MemberHistory {
     /** How many events are kept of one member. */
     static final int MAX_PER_MEMBER = 64;
     /** How many are kept in all. */
@@ -52,18 +51,20 @@ public final class MemberHistory implements Cluster.Listener {
         private final long atMillis;
         private final MemberEvent.Kind kind;
         private final String by;
+        private final List<String> changes;
         private final ClusterMember.Status status;
         private final long incarnation;
         private final Address address;
         private final Map<String, String> tags;
         private @Nullable Entry next;
 
-        Entry(MemberEvent event, Instant at) {
+        Entry(MemberEvent event, List<String> changes, Instant at) {
             ClusterMember member = event.member();
             name = member.name();
             atMillis = at.toEpochMilli();
             kind = event.kind();
             by = event.by();
+            this.changes = List.copyOf(changes);
             status = member.status();
             incarnation = member.incarnation();
             address = Endpoints.toAddress(member.address());
@@ -75,6 +76,7 @@ public final class MemberHistory implements Cluster.Listener {
                     Instant.ofEpochMilli(atMillis).toString(),
                     kind.name().toLowerCase(Locale.ROOT),
                     by,
+                    changes,
                     status.text(),
                     incarnation,
                     HostPort.of(Endpoints.toSocket(address)).toString(),
@@ -93,6 +95,7 @@ public final class MemberHistory implements Cluster.Listener {
             @Field("Who brought it about: the accuser, or the address that claims a name; else empty")
             String by,
 
+            @Field(MemberChange.FIELD) List<String> changes,
             @Field("The member's status just after") String status,
             @Field("Its incarnation just after") long incarnation,
             @Field("Its address, as ip:port") String address,
@@ -108,13 +111,9 @@ public final class MemberHistory implements Cluster.Listener {
             @Field("What this agent heard since it started, the oldest first")
             List<HistoryEntry> entries) {}
 
-    @Override
-    public void onEvent(MemberEvent event) {
-        onEvent(event, Instant.now());
-    }
-
-    public synchronized void onEvent(MemberEvent event, Instant at) {
-        Entry entry = new Entry(event, at);
+    /** Remembers an event, with the names of its {@linkplain MemberChange changes}. */
+    public synchronized void add(MemberEvent event, List<String> changes, Instant at) {
+        Entry entry = new Entry(event, changes, at);
         order.add(entry);
         Past past = members.get(entry.name);
         if (past == null) {

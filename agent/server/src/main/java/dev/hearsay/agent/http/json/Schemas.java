@@ -52,7 +52,10 @@ public final class Schemas {
     }
 
     private Map<String, Object> reference(Class<?> form) {
-        String name = form.getSimpleName();
+        // The nested records of the library's API are named for their place, such as PoolReport.Absent.
+        String name = form.getName().startsWith("dev.hearsay.api.") && form.isMemberClass()
+                ? form.getEnclosingClass().getSimpleName() + form.getSimpleName()
+                : form.getSimpleName();
         Class<?> before = named.putIfAbsent(name, form);
         if (before == null) {
             components.put(name, members(form));

@@ -13,6 +13,7 @@ import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.agent.remote.MemberCommands;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.PoolReport;
 import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.QueryFilters;
 import java.io.IOException;
@@ -93,7 +94,9 @@ final class MemberRoutes {
                                 this::history)
                         .answers(200, MemberHistory.HistoryBody.class),
                 Route.of(GET, "/v1/suspicions", "Who is under suspicion now, and who accuses them", this::suspicions)
-                        .answers(200, SuspicionList.class));
+                        .answers(200, SuspicionList.class),
+                Route.of(POST, "/v1/doctor", "Asks every member what is wrong with it", this::doctor)
+                        .answers(200, PoolReport.class));
     }
 
     private void members(Call call) throws IOException, Problem {
@@ -140,6 +143,10 @@ final class MemberRoutes {
                 .sorted(Comparator.comparing(SuspicionBody::name))
                 .toList();
         call.reply(200, new SuspicionList(all));
+    }
+
+    private void doctor(Call call) throws IOException, Problem {
+        call.reply(200, call.await(cluster.conditions().examinePool()));
     }
 
     /**

@@ -41,6 +41,7 @@ final class StreamRoutes {
                 .parameter(
                         "past",
                         "true: sends the member events, user events and queries that the agent still keeps, and ends")
+                .parameter("heartbeat", "seconds without an event until a comment is sent, 1 to 15; 15 by default")
                 .answers(Route.EVENT_STREAM));
     }
 

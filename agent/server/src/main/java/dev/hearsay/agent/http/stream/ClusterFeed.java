@@ -1,19 +1,33 @@
 package dev.hearsay.agent.http.stream;
 
+import dev.hearsay.agent.http.figures.MemberChange;
+import dev.hearsay.agent.http.figures.MemberHistory;
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.JsonBytes;
 import dev.hearsay.agent.http.json.MemberBody;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.UserEvent;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Publishes member events, user events and queries to a feed. Runs on the executor of the node's listeners. */
+/**
+ * Publishes member events, user events and queries to a feed, and adds member events to the history. Runs on the
+ * executor of the node's listeners.
+ */
 public final class ClusterFeed implements Cluster.Listener {
+    private final Cluster cluster;
     private final Feed feed;
+    private final MemberHistory history;
+
+    /** Each member of the table, as it was at its last event. */
+    private final Map<String, ClusterMember> known = new HashMap<>();
 
     /**
      * Something happened to a member.
@@ -30,7 +44,9 @@ public final class ClusterFeed implements Cluster.Listener {
             @Field("The member as it was just after") MemberBody member,
 
             @Field("Who brought it about: the accuser, or the address that claims a name; else empty")
-            String by) {}
+            String by,
+
+            @Field(MemberChange.FIELD) List<String> changes) {}
 
     /**
      * A user event.
@@ -67,14 +83,25 @@ public final class ClusterFeed implements Cluster.Listener {
 
             @Field("Its Lamport time") long time) {}
 
-    public ClusterFeed(Feed feed) {
+    public ClusterFeed(Cluster cluster, Feed feed, MemberHistory history) {
+        this.cluster = cluster;
         this.feed = feed;
+        this.history = history;
+        cluster.members().forEach(member -> known.put(member.name(), member));
     }
 
     @Override
     public void onEvent(MemberEvent event) {
+        ClusterMember member = event.member();
+        ClusterMember before = known.put(member.name(), member);
+        if (event.kind() == MemberEvent.Kind.REAPED) {
+            known.remove(member.name());
+        }
+        List<String> changes = before == null ? List.of() : MemberChange.between(before, member);
+        Instant at = Instant.now();
+        history.add(event, changes, at);
         String kind = event.kind().name().toLowerCase(Locale.ROOT);
-        publish(FeedKind.MEMBER, new MemberNews(now(), kind, MemberBody.of(event.member()), event.by()));
+        publish(FeedKind.MEMBER, new MemberNews(at.toString(), kind, MemberBody.of(member), event.by(), changes));
     }
 
     @Override
@@ -105,6 +132,7 @@ public final class ClusterFeed implements Cluster.Listener {
 
     @Override
     public void onMissed(long events) {
+        known.keySet().removeIf(name -> cluster.member(name).isEmpty());
         feed.publish(EventStreams.GAP, new EventStreams.Gap(events, "busy"));
     }
 

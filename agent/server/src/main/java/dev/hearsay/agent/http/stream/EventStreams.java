@@ -27,6 +27,8 @@ public final class EventStreams {
     static final int RETRY_MILLIS = 2000;
     /** How often a stream checks that its client is still there, to free its slot. A guess. */
     private static final long CHECK_MILLIS = 500;
+    /** A client may ask for heartbeats more often than the default, but not less often. */
+    private static final int MAX_HEARTBEAT_SECONDS = 15;
 
     private final HttpLimits limits;
     private final HttpMeters meters;
@@ -58,10 +60,12 @@ public final class EventStreams {
      * @param wanted selects events; gaps are always sent
      * @param start the position at which a new client begins
      * @param resumed the client's Last-Event-ID, which replaces {@code start}; null for none
-     * @throws Problem 503 if there are too many streams
+     * @throws Problem 503 if there are too many streams, 400 if the parameter {@code heartbeat} is out of range
      */
     public void run(Call call, Feed feed, Predicate<Feed.Entry> wanted, long start, @Nullable String resumed)
             throws Problem, InterruptedException {
+        int seconds = call.number("heartbeat", 0, 1, MAX_HEARTBEAT_SECONDS);
+        long heartbeat = seconds == 0 ? limits.heartbeat().toNanos() : TimeUnit.SECONDS.toNanos(seconds);
         if (!free.tryAcquire()) {
             throw new Problem(
                     503,
@@ -70,7 +74,7 @@ public final class EventStreams {
         }
         meters.addStreams(1);
         try {
-            write(call, feed, wanted, start, resumed);
+            write(call, feed, wanted, start, resumed, heartbeat);
         } catch (IOException e) {
             meters.streamBroken();
         } finally {
@@ -105,7 +109,8 @@ public final class EventStreams {
         return out;
     }
 
-    private void write(Call call, Feed feed, Predicate<Feed.Entry> wanted, long start, @Nullable String resumed)
+    private void write(
+            Call call, Feed feed, Predicate<Feed.Entry> wanted, long start, @Nullable String resumed, long heartbeat)
             throws IOException, InterruptedException {
         Response out = begin(call);
         long place = start;
@@ -121,7 +126,6 @@ public final class EventStreams {
         // A client that loses the connection before the first event can resume from this id.
         stillHere(out, feed.id(place));
         out.flush();
-        long heartbeat = limits.heartbeat().toNanos();
         long spoken = System.nanoTime();
         boolean ended = false;
         while (!ended) {

@@ -21,8 +21,9 @@ class MemberHistoryTest {
     private final MemberHistory history = new MemberHistory();
 
     private void hear(String name, MemberEvent.Kind kind, String by, int second) {
-        history.onEvent(
+        history.add(
                 new MemberEvent(kind, FakeCluster.member(name, "127.0.15.3", Status.SUSPECT, Map.of("role", "db")), by),
+                List.of(),
                 NOON.plusSeconds(second));
     }
 
@@ -37,6 +38,7 @@ class MemberHistoryTest {
                                 "2026-01-01T12:00:05Z",
                                 "suspected",
                                 "n2",
+                                List.of(),
                                 "suspect",
                                 1,
                                 "127.0.15.3:7946",
@@ -81,6 +83,11 @@ class MemberHistoryTest {
             Answer past = site.get("/v1/members/real1/history");
             assertEquals("real2", past.json().at("/entries/0/by").asString());
             assertEquals("web", past.json().at("/entries/0/tags/role").asString());
+            assertEquals("[]", past.json().at("/entries/0/changes").toString());
+            site.cluster.retag(Map.of("role", "db"));
+            site.cluster.emit(new MemberEvent(MemberEvent.Kind.UPDATED, site.cluster.self(), ""));
+            past = site.get("/v1/members/real1/history");
+            assertEquals("[\"tags\"]", past.json().at("/entries/1/changes").toString());
             Answer nothing = site.get("/v1/members/real2/history");
             assertEquals(200, nothing.status());
             assertEquals(0, nothing.json().get("entries").size());

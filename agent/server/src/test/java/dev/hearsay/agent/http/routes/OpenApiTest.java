@@ -111,6 +111,8 @@ public class OpenApiTest {
                 session.ask(404, "GET", "/v1/members/three", "");
                 session.ask(200, "GET", "/v1/partitions?count=8&replicas=3&load=none&key=a&detailed=true", "");
                 session.ask(200, "GET", "/v1/leases", "");
+                JsonNode report = session.ask(200, "POST", "/v1/doctor", "");
+                assertEquals(2, report.get("answered").asInt());
                 past(session);
                 session.ask(200, "POST", "/v1/members/two/force-leave", "{}");
                 session.ask(202, "POST", "/v1/events", "{\"name\":\"deploy\",\"payload\":\"v2\"}");

@@ -231,6 +231,17 @@ class EventStreamTest {
     }
 
     @Test
+    void aClientMayAskForMoreHeartbeats() throws Exception {
+        site.close();
+        site = new Site(new HttpLimits(1000, 2000, 9, 9, 9, Duration.ofSeconds(30), Duration.ofDays(1)));
+        assertEquals("invalid_field", site.get("/v1/stream?heartbeat=0").error());
+        try (Sse stream = open("/v1/stream?heartbeat=1")) {
+            assertEquals(": still here", stream.line());
+            Await.until("the next one", Duration.ofSeconds(30), () -> stream.line().equals(": still here"));
+        }
+    }
+
+    @Test
     void anIdleStreamSaysThatItIsStillThereAndMovesItsPlacePastWhatItsClientDidNotWant() throws Exception {
         site.close();
         HttpLimits limits = new HttpLimits(1000, 2000, 9, 9, 9, Duration.ofSeconds(30), Duration.ofMillis(50));

@@ -88,9 +88,9 @@ export function worstFirst(a, b) {
   return byHealth(a, b) || byName(a.service, b.service) || byName(a.member, b.member) || byName(a.id, b.id);
 }
 
-/** A test for instances: every word must be in a name, the address, a tag, the metadata as key=value, or a failing check. */
+/** A test for instances: every word must be its status, or be in a name, the address, a tag, the metadata as key=value, or a failing check. */
 export function instanceMatcher(text) {
-  return matcher(text, (instance, word) => searchText(instance).includes(word));
+  return matcher(text, (instance, word) => instance.status === word || searchText(instance).includes(word));
 }
 
 /** How many instances have each status, as a Map. */

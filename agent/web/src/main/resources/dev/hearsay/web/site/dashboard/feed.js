@@ -5,7 +5,9 @@
 import { ApiError, query } from "./api.js";
 import { readEvents } from "./sse.js";
 
-/** The agent says something at least each 15 s; after so long without a word it is gone, even if the connection stands. */
+/** The agent is asked to say something each second. After so long without a word, what the page shows may be out of date. */
+export const QUIET_MILLIS = 4000;
+/** After so long without a word, the connection is given up. */
 export const SILENCE_MILLIS = 40_000;
 /** The pause before the first new attempt, and the longest. */
 export const FIRST_PAUSE_MILLIS = 1000;
@@ -45,7 +47,8 @@ export class Feed {
   /**
    * @param kinds which events, as in docs/reference/http-api.md
    * @param listener {opened(), took(events, id), lost(error, retryAt)}: the stream stands; events came (perhaps none: a sign
-   *     of life); it broke, or could not be had, and is tried again at that time (ms since 1970)
+   *     of life); it broke, or could not be had, and is tried again at that time (ms since 1970). An optional quiet() is called
+   *     after QUIET_MILLIS without a word
    */
   constructor(api, kinds, listener) {
     this.#api = api;
@@ -113,12 +116,12 @@ export class Feed {
 
   async #read(stopped) {
     const silent = new AbortController();
-    const watch = () => setTimeout(() => silent.abort(), SILENCE_MILLIS);
-    let timer = watch();
+    const watch = () => [setTimeout(() => silent.abort(), SILENCE_MILLIS), setTimeout(() => this.#listener.quiet?.(), QUIET_MILLIS)];
+    let timers = watch();
     const abort = () => silent.abort();
     stopped.addEventListener("abort", abort);
     try {
-      const path = "/v1/stream" + query(this.#kinds.map((kind) => ["kind", kind]));
+      const path = "/v1/stream" + query([...this.#kinds.map((kind) => ["kind", kind]), ["heartbeat", "1"]]);
       const response = await this.#api.open(path, { lastEventId: this.#lastId, signal: silent.signal });
       this.#listener.opened();
       if (this.#stood && this.#lastId === "" && !stopped.aborted) {
@@ -127,8 +130,8 @@ export class Feed {
       }
       this.#stood = true;
       await readEvents(response, this.#lastId, (events, id) => {
-        clearTimeout(timer);
-        timer = watch();
+        timers.forEach(clearTimeout);
+        timers = watch();
         this.#attempt = 0;
         this.#lastId = id;
         if (!stopped.aborted) {
@@ -140,7 +143,7 @@ export class Feed {
         ? new ApiError(0, "silent", `nothing heard from the agent for ${SILENCE_MILLIS / 1000} s`)
         : e;
     } finally {
-      clearTimeout(timer);
+      timers.forEach(clearTimeout);
       stopped.removeEventListener("abort", abort);
     }
   }

@@ -15,7 +15,7 @@ export function byName(a, b) {
 export const COLUMNS = ["status", "name", "address", "rtt", "tags"];
 
 /**
- * A test for members by what the reader has typed: words, all of which must be found in name, address, or a tag as key=value;
+ * A test for members by what the reader has typed: words, all of which must be its status, or be found in name, address, or a tag as key=value;
  * a word with "=" is looked for in tags alone: its key must be the tag's, and its value begin so. Case does not matter.
  *
  * @param contains looks for a word in something other than a member
@@ -66,6 +66,7 @@ function has(member, word) {
     return Object.entries(member.tags).some(([tag, text]) => tag.toLowerCase() === key && text.toLowerCase().startsWith(value));
   }
   return (
+    statusOf(member) === word ||
     member.name.toLowerCase().includes(word) ||
     address(member).includes(word) ||
     Object.entries(member.tags).some(([tag, text]) => `${tag}=${text}`.toLowerCase().includes(word))

@@ -2,7 +2,7 @@
  * Keeps the page's state as the agent's: loads everything when the stream stands, applies what the stream tells, and loads again
  * after a gap and from time to time.
  */
-import { Feed } from "./feed.js";
+import { Feed, QUIET_MILLIS } from "./feed.js";
 import { readEvents } from "./sse.js";
 import { takeAgain, takeCoordinates, takeDelay, takeEvent, takeMembers, takePast, takeSuspicions } from "./store.js";
 
@@ -16,8 +16,6 @@ export const SUSPICIONS_MILLIS = 1000;
 export const AGENT_MILLIS = 5000;
 /** After how long what could not be loaded is tried again. */
 const AGAIN_MILLIS = 2000;
-/** Whoever has heard the agent within so long is as good as present. */
-const HEARD_MILLIS = 20_000;
 /** Most events that wait until everything is loaded: then loading begins anew. */
 const MOST_QUEUED = 5000;
 
@@ -36,6 +34,8 @@ export class Session {
   #loading = 0;
   #timers = [];
   #listeners = new Set();
+  /* The phase that the stream's next word restores; null unless the stream stands and is quiet. */
+  #beforeQuiet = null;
 
   /** Whether the reader has entered a token since the page was loaded. */
   signedIn = false;
@@ -46,7 +46,8 @@ export class Session {
     this.#frames = frames;
     this.#announcer = announcer;
     this.#feed = new Feed(api, ["member", "user", "query"], {
-      opened: () => this.#load(),
+      opened: () => this.#opened(),
+      quiet: () => this.#quiet(),
       took: (events) => this.#took(events),
       lost: (error, retryAt) => this.#lost(error, retryAt),
     });
@@ -94,8 +95,29 @@ export class Session {
     return this.#state.connection.phase === "live";
   }
 
+  /* The agent answers, but has yet to show that it has joined. It may be another process by now. */
+  #opened() {
+    if (this.#state.connection.phase === "away") {
+      this.#state.health = null;
+      this.#phase({ phase: "connecting", reason: "" });
+    }
+    this.#load();
+  }
+
+  /* The stream stays open, so an agent that was only frozen goes on without a gap. */
+  #quiet() {
+    const { phase } = this.#state.connection;
+    if (phase !== "away") {
+      this.#away(0, `nothing heard for ${QUIET_MILLIS / 1000} s`);
+      this.#beforeQuiet = phase;
+    }
+  }
+
   #took(events) {
     this.#state.connection.heardAt = Date.now();
+    if (this.#beforeQuiet !== null) {
+      this.#phase({ phase: this.#beforeQuiet, reason: "", ...(this.#beforeQuiet === "live" && { since: Date.now() }) });
+    }
     if (events.length === 0) {
       return;
     }
@@ -270,14 +292,15 @@ export class Session {
       this.#denied();
       return;
     }
-    const before = this.#state.connection;
-    // The agent says something each 15 s. Who has heard nothing for longer, silent or hidden as it was, knows nothing newer.
-    const known = Date.now() - before.heardAt > HEARD_MILLIS ? before.heardAt : Date.now();
-    const since = before.phase === "live" ? known : before.since;
-    if (before.phase === "live") {
+    this.#away(retryAt, error.message);
+  }
+
+  #away(retryAt, reason) {
+    const { since, heardAt } = this.#state.connection;
+    if (this.live) {
       this.#announcer.say("no answer from the agent");
     }
-    this.#phase({ phase: "away", since, retryAt, reason: error.message });
+    this.#phase({ phase: "away", since: this.live ? heardAt : since, retryAt, reason });
   }
 
   #denied() {
@@ -293,7 +316,10 @@ export class Session {
   #phase(change) {
     const before = this.#state.connection.phase;
     Object.assign(this.#state.connection, change);
-    if (before === "away" && change.phase === "live") {
+    if (change.phase !== undefined) {
+      this.#beforeQuiet = null;
+    }
+    if (before === "away" && ["connecting", "live"].includes(change.phase)) {
       this.#announcer.say("the agent is answering again");
     }
     this.#frames.mark("connection");

@@ -103,17 +103,15 @@ export async function currentValue(api, type, name, entry) {
   }
 }
 
-/** The request that takes an entry out; of a register, all of its values. Counters have none. */
+/** The request that takes an entry out of a map, a set or a member's facts. */
 export function deleteOf(type, name, entry) {
   switch (type) {
     case "map":
       return ["DELETE", collectionPath(type, name) + path(fromBase64(entry.keyBase64))];
     case "fact":
       return ["DELETE", path("v1", "state", "facts", fromBase64(entry.keyBase64))];
-    case "set":
-      return ["POST", `${collectionPath(type, name)}/remove`, { element_base64: entry.keyBase64 }];
     default:
-      return ["DELETE", collectionPath(type, name)];
+      return ["POST", `${collectionPath(type, name)}/remove`, { element_base64: entry.keyBase64 }];
   }
 }
 

@@ -145,6 +145,10 @@ export function takeAgain(state, event) {
 
 /** Whether a list of events of those kinds has that one. It says what is missing, too, but not what it would not have shown. */
 export function isListed(event, kinds) {
+  // One message can cause two events, such as "leaving" and "updated". The first then has all the changes.
+  if (event.kind === "member" && event.data.kind === "updated" && event.data.changes.length === 0) {
+    return false;
+  }
   return event.kind === "gap" ? event.stream === "" || kinds.has(event.stream) : kinds.has(event.kind);
 }
 

@@ -14,17 +14,17 @@ export function connectionStrip(app, title) {
   retry.addEventListener("click", () => app.session.retryNow());
   let told = "";
   app.frames.watch(["connection", "agent", "place"], () => {
-    const { connection } = app.state;
+    const { connection, health } = app.state;
+    const away = connection.phase === "away";
     strip.dataset.phase = connection.phase;
-    document.body.classList.toggle("stale", connection.phase === "away");
-    setText(text, sentence(connection));
-    retry.hidden = connection.phase !== "away";
+    document.body.classList.toggle("stale", away || (connection.phase !== "live" && connection.since > 0));
+    setText(text, sentence(connection, health));
+    retry.hidden = !away || connection.retryAt === 0;
     count(countdown, connection);
     const own = ownName(app.state);
-    document.title = `${connection.phase === "away" ? "(away) " : ""}${title()} · ${own === "" ? "Hearsay" : visible(own)}`;
-    const { health } = app.state;
+    document.title = `${away ? "(away) " : ""}${title()} · ${own === "" ? "Hearsay" : visible(own)}`;
     const score =
-      health === null ? "" : `, local health ${health.health_score} (${health.health_score > 0 ? visible(health.health_reason) : "healthy"})`;
+      health === null || away ? "" : `, local health ${health.health_score} (${health.health_score > 0 ? visible(health.health_reason) : "healthy"})`;
     const phase = health?.phase && health.phase !== "ready" ? ` (${visible(health.phase.replace("_", " "))})` : "";
     if (own === "") {
       // The member list, and with it the name, comes only once the agent is ready.
@@ -48,20 +48,17 @@ function advise(conditions) {
   // A screen reader repeats an alert whenever it is rewritten.
   if (banner.dataset.shown !== key) {
     banner.dataset.shown = key;
-    banner.replaceChildren(
-      ...conditions.map(({ name, detail, remedy }) =>
-        el("p", {}, conditionLink(name), `: ${visible(detail)}. Remedy: ${visible(remedy)}.`),
-      ),
-    );
+    banner.replaceChildren(...conditions.map((condition) => el("p", {}, conditionText(condition))));
   }
 }
 
-function conditionLink(name) {
+/** A condition in words, with a link to the manual. */
+export function conditionText({ name, detail, remedy }) {
   const href = `manual/docs/reference/conditions.html#term-${encodeURIComponent(name)}`;
-  return el("a", { href, target: "_blank" }, el("strong", {}, visible(name)));
+  return [el("a", { href, target: "_blank" }, el("strong", {}, visible(name))), `: ${visible(detail)}. Remedy: ${visible(remedy)}.`];
 }
 
-function sentence(connection) {
+function sentence(connection, health) {
   switch (connection.phase) {
     case "live":
       return `Live since ${clock(connection.since)}.`;
@@ -71,12 +68,17 @@ function sentence(connection) {
         : `No answer from the agent since ${clock(connection.since)}; the page shows the last known state.`;
     case "denied":
       return "The agent needs a token.";
-    default:
-      return connection.reason === "" ? "Connecting to the agent …" : `Connecting to the agent … (${connection.reason})`;
+    default: {
+      const old = connection.since === 0 ? "" : ` The page shows the state of ${clock(connection.since)}.`;
+      if (["searching", "fetching"].includes(health?.phase)) {
+        return `The agent is still joining its cluster.${old}`;
+      }
+      return `Connecting to the agent …${connection.reason && ` (${connection.reason})`}${old}`;
+    }
   }
 }
 
 function count(element, connection) {
   const seconds = Math.ceil((connection.retryAt - Date.now()) / 1000);
-  setText(element, connection.phase !== "away" ? "" : seconds > 0 ? `Trying again in ${seconds} s.` : "Trying now …");
+  setText(element, connection.phase !== "away" || connection.retryAt === 0 ? "" : seconds > 0 ? `Trying again in ${seconds} s.` : "Trying now …");
 }

@@ -1,7 +1,7 @@
 /** The entries of one collection of shared state: in pages, live, with a form that writes. */
 import { el, setText } from "../common/dom.js";
 import { count, counted, moment } from "../format.js";
-import { WORDS, currentValue, deleteOf, entriesOf, entriesPath, writeOf } from "../shapes.js";
+import { WORDS, collectionPath, currentValue, deleteOf, entriesOf, entriesPath, writeOf } from "../shapes.js";
 import { confirm } from "../dialog.js";
 import { ownName } from "../store.js";
 import { cut, payloadText, shown, visible, visibleBlock, LONG } from "../text.js";
@@ -15,6 +15,8 @@ const READ_MILLIS = 300;
 const FRESH_MILLIS = 1500;
 /** After how long a failed reading is tried again. */
 const RETRY_MILLIS = 3000;
+/** The collections that Hearsay keeps for itself. A value in another format would break their readers. */
+const INTERNAL = "hearsay.";
 /** A register that has no value. */
 const EMPTY_REGISTER = { size: 0, next: null, context: "none", entries: [] };
 
@@ -47,6 +49,7 @@ export class EntriesCard {
     this.empty = el("p", { class: "empty", id: "entries-empty" });
     this.before = el("button", { type: "button", id: "entries-before", onclick: () => this.#turn(-1) }, "Previous");
     this.after = el("button", { type: "button", id: "entries-after", onclick: () => this.#turn(1) }, "Next");
+    this.clear = el("button", { type: "button", id: "entries-clear", class: "danger writes", onclick: () => this.#clear() });
     this.writing = el("div", { id: "entries-form", class: "writes" });
     this.content = el(
       "div",
@@ -57,7 +60,7 @@ export class EntriesCard {
         el("table", { class: "entries" }, el("thead", {}, this.head), this.body),
       ),
       this.empty,
-      el("div", { class: "row pager" }, this.before, this.after),
+      el("div", { class: "row pager" }, this.clear, this.before, this.after),
       this.problem,
       this.writing,
     );
@@ -176,14 +179,21 @@ export class EntriesCard {
   #offerForm() {
     const { type, name } = this.#at;
     if (this.form === null) {
-      const writable = type !== "fact" || name === ownName(this.#app.state);
+      const writable = type === "fact" ? name === ownName(this.#app.state) : !name.startsWith(INTERNAL);
+      const why = type === "fact" ? "Only that member can change its facts." : `Hearsay keeps this ${type} for itself, so the page does not change it.`;
       this.form = writable ? writeForm(type, (given, edited) => this.#write(given, edited)) : null;
-      this.writing.replaceChildren(this.form?.element ?? el("p", { class: "quiet" }, "Only that member can change its facts."));
+      this.writing.replaceChildren(this.form?.element ?? el("p", { class: "quiet" }, why));
     }
   }
 
   #show(type, page) {
+    if (page.entries.length === 0 && this.#cursors.length > 1) {
+      this.#turn(-1);
+      return;
+    }
     this.#offerForm();
+    setText(this.clear, `Delete the ${type}`);
+    this.clear.hidden = this.form === null || !["map", "set"].includes(type) || page.size === 0;
     this.#next = page.next;
     this.#context = page.context;
     const number = this.#cursors.length;
@@ -230,7 +240,7 @@ export class EntriesCard {
     const onEdit = () => this.form.edit({ ...row.entry, context: this.#context });
     const edit = editable ? el("button", { type: "button", class: "plain writes", "data-action": "edit", onclick: onEdit }, "Edit") : null;
     const onDelete = () => this.#delete(row.entry);
-    const remove = type === "counter" ? null : el("button", { type: "button", class: "plain danger writes", "data-action": "delete", onclick: onDelete }, "Delete");
+    const remove = el("button", { type: "button", class: "plain danger writes", "data-action": "delete", onclick: onDelete }, "Delete");
     row.changes = el("span", {}, edit, remove);
     const whole = el(
       "button",
@@ -286,26 +296,38 @@ export class EntriesCard {
         throw new Error(now === undefined ? "Not written: the key is gone" : "Not written: the value has changed meanwhile. Choose Edit again");
       }
     }
+    formProblem(this.element, this.problem, null);
     const [method, path, body] = writeOf(type, name, { ...given, context: edited?.context ?? this.#context });
     const answer = await this.#app.api.send(method, path, body);
     this.reload();
     return answer;
   }
 
-  async #delete(entry) {
+  #delete(entry) {
     const { type, name } = this.#at;
-    const what = type === "register" ? "all values of the register" : visible(cut(payloadText(entry.key, entry.keyBase64), 80));
-    const sure = await confirm(
-      `Delete ${what}?`,
-      [`This deletes it from the ${type} '${visible(cut(name, 80))}' on all members, and cannot be undone.`],
-      "Delete",
-    );
-    if (!sure) {
+    if (WORDS[type].key === "") {
+      this.#clear();
+    } else {
+      const key = visible(cut(payloadText(entry.key, entry.keyBase64), 80));
+      this.#deleteIfSure(key, `it from the ${type} '${visible(cut(name, 80))}'`, () => deleteOf(type, name, entry));
+    }
+  }
+
+  #clear() {
+    const { type, name } = this.#at;
+    const what = WORDS[type].key === "" ? "its value" : "all of its entries, also those that the page does not show,";
+    this.#deleteIfSure(`the ${type} '${visible(cut(name, 80))}'`, what, () => ["DELETE", collectionPath(type, name)]);
+  }
+
+  async #deleteIfSure(subject, what, request) {
+    if (!(await confirm(`Delete ${subject}?`, [`This deletes ${what} on all members, and cannot be undone.`], "Delete"))) {
       return;
     }
+    this.form?.forgetResult();
     try {
-      await this.#app.api.send(...deleteOf(type, name, entry));
+      await this.#app.api.send(...request());
       formProblem(this.element, this.problem, null);
+      setText(this.problem, `Deleted ${subject}.`);
     } catch (e) {
       formProblem(this.element, this.problem, e);
     }

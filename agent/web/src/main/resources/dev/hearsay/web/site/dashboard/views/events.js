@@ -1,6 +1,7 @@
 /** The stream of what happens, and a form to tell all members something. */
 import { el, setText } from "../common/dom.js";
 import { count, counted } from "../format.js";
+import { matcher } from "../order.js";
 import { BOUNDS, isListed } from "../store.js";
 import { filledIn, onSubmit } from "./form.js";
 import { eventLine, searchText } from "./lines.js";
@@ -61,7 +62,7 @@ function buttons({ state, frames }, view) {
 function tools({ frames }, view, hearShared) {
   const input = searchField("events-filter", "name, kind, payload");
   input.addEventListener("input", () => {
-    view.text = input.value.trim().toLowerCase();
+    view.text = input.value.trim();
     frames.mark("events");
   });
   const kinds = KINDS.map((kind) => {
@@ -87,10 +88,11 @@ function tools({ frames }, view, hearShared) {
 
 function draw(list, note, state, view) {
   const matching = [];
+  const matches = matcher(view.text, (event, word) => searchText(event).includes(word));
   let newer = 0;
   for (let i = state.events.length - 1; i >= 0 && matching.length < LINES; i--) {
     const event = state.events[i];
-    if (isListed(event, view.kinds) && (view.text === "" || searchText(event).includes(view.text))) {
+    if (isListed(event, view.kinds) && matches(event)) {
       if (view.pausedAt !== null && event.number >= view.pausedAt) {
         newer++;
       } else {

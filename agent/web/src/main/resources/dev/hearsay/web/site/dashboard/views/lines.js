@@ -1,25 +1,11 @@
 /** Events in one line each, as lists show them. */
 import { el } from "../common/dom.js";
 import { count, moment } from "../format.js";
+import { happened } from "../happened.js";
 import { memberHash } from "../router.js";
 import { statusIcon } from "../status.js";
 import { statusOf } from "../store.js";
 import { payloadText, shown } from "../text.js";
-
-/** What happened to a member, in words. */
-const KINDS = {
-  joined: "joined",
-  updated: "changed its tags",
-  suspected: "is suspected",
-  refuted: "refuted the suspicion",
-  failed: "failed",
-  damped: "is treated as failed until it is stable",
-  leaving: "is leaving",
-  left: "left",
-  reaped: "was forgotten",
-  name_conflict: "shares its name with another",
-  name_lost: "lost the vote about its name",
-};
 
 const GAPS = {
   slow: "this page did not read fast enough",
@@ -45,22 +31,16 @@ export function memberLink(name, most) {
   return el("a", { href: memberHash(name) }, shown(name, most));
 }
 
-/** What a text filter of events looks at. */
-export function searchText(event) {
-  const news = event.data;
-  const parts = {
-    member: () => [news.member.name, news.kind, news.by, happened(news)],
-    user: () => [news.name, news.payload ?? ""],
-    query: () => [news.name, news.payload ?? "", news.from],
-    state: () => [news.type, news.collection, news.key ?? "", news.value ?? ""],
-  }[event.kind];
-  return (parts === undefined ? "" : parts().join("\n")).toLowerCase();
-}
+const SEARCH_TEXTS = new WeakMap();
 
-/** What happened to the member. One that restarts says so as it says its tags, and counts as leaving from then on. */
-function happened(news) {
-  const restarts = news.kind === "updated" && news.member.status === "leaving";
-  return restarts ? "has stopped and will be back" : (KINDS[news.kind] ?? news.kind);
+/** What a text filter of events looks at: the words of the line, its kind, and the texts that the line cuts short. */
+export function searchText(event) {
+  if (!SEARCH_TEXTS.has(event)) {
+    const { kind, member, name, payload, collection, key, value } = event.data;
+    const line = el("span", {}, [sentence(event)].flat(Infinity)).textContent;
+    SEARCH_TEXTS.set(event, [line, event.kind, kind, member?.name, name, payload, collection, key, value].join("\n").toLowerCase());
+  }
+  return SEARCH_TEXTS.get(event);
 }
 
 function sentence(event) {

@@ -5,7 +5,7 @@ import { clock, count, counted, duration } from "../format.js";
 import { address } from "../order.js";
 import { hashOf } from "../router.js";
 import { DAMPED, statusIcon } from "../status.js";
-import { ownName, roundTrip, sameTags, statusOf } from "../store.js";
+import { isListed, ownName, roundTrip, sameTags, statusOf } from "../store.js";
 import { cut, payloadText, shown, visible } from "../text.js";
 import { actionsCard } from "./actions.js";
 import { eventLine, memberLink } from "./lines.js";
@@ -241,14 +241,14 @@ async function loadHistory(app, view) {
 
 function drawHistory(parts, state, view) {
   const { entries, forgotten, problem } = view.history;
-  const newest = entries.length === 0 ? "" : entries.at(-1).at;
-  const heard = state.events.filter((event) => event.kind === "member" && event.data.member.name === view.name && event.data.at > newest);
+  const newest = entries.length === 0 ? 0 : Date.parse(entries.at(-1).at);
+  const heard = state.events.filter((event) => event.kind === "member" && event.data.member.name === view.name && Date.parse(event.data.at) > newest);
   const remembered = entries.map((entry, i) => ({
     kind: "member",
     number: `h${i}`,
-    data: { at: entry.at, kind: entry.kind, by: entry.by, member: { name: view.name, status: entry.status } },
+    data: { at: entry.at, kind: entry.kind, by: entry.by, changes: entry.changes, member: { name: view.name, status: entry.status } },
   }));
-  const lines = [...remembered, ...heard].slice(-HISTORY).reverse();
+  const lines = [...remembered, ...heard].filter((event) => isListed(event, new Set(["member"]))).slice(-HISTORY).reverse();
   parts.history.replaceChildren(
     ...lines.map((event) => eventLine(event, Date.now())),
     ...(forgotten > 0 ? [el("li", { class: "empty" }, `${counted(forgotten, "earlier event")} not kept.`)] : []),

@@ -2,6 +2,7 @@
 import { el } from "../common/dom.js";
 import { matcher } from "../order.js";
 import { countStatuses, isListed, statusOf } from "../store.js";
+import { doctorCard } from "./doctor.js";
 import { eventLine } from "./lines.js";
 import { MemberMap } from "./map.js";
 import { card, page, searchField, statusCounts } from "./parts.js";
@@ -38,7 +39,7 @@ export function membersView(app) {
       "div",
       { class: "two" },
       map.element,
-      el("div", { class: "column" }, card("latest-title", "Latest changes", all, latest), card("table-title", "List", search, table.element)),
+      el("div", { class: "column" }, card("latest-title", "Latest changes", all, latest), doctorCard(app.api), card("table-title", "List", search, table.element)),
     ),
   );
   const draw = (topics) => {
@@ -91,7 +92,7 @@ function passes(filter, member) {
 
 function emptyHint(app, filter) {
   if (filtered(filter) && app.state.agent !== null) {
-    return el("p", {}, "No member matches. Words are matched against names, addresses and tags; zone=a matches only the tag zone.");
+    return el("p", {}, "No member matches. Words are matched against statuses, names, addresses and tags; zone=a matches only the tag zone.");
   }
   return el("p", {}, app.session.live ? "This agent knows no members." : "Nothing is known yet.");
 }

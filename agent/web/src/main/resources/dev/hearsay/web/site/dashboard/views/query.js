@@ -12,7 +12,7 @@ const MOST_LISTED = 500;
 
 /** Makes the page; {element, title(), show(), hide()}. */
 export function queryView(app) {
-  const run = { asked: 0, acks: 0, answers: 0, rows: [], done: null, over: "", abort: null };
+  const run = { asked: 0, acks: 0, answers: 0, rows: [], acked: new Set(), done: null, over: "", abort: null };
   const results = resultsCard();
   const form = queryForm();
   const draw = () => results.draw(run);
@@ -55,7 +55,7 @@ export function queryView(app) {
 }
 
 async function ask(app, run, body) {
-  Object.assign(run, { asked: performance.now(), acks: 0, answers: 0, rows: [], done: null, over: "", abort: new AbortController() });
+  Object.assign(run, { asked: performance.now(), acks: 0, answers: 0, rows: [], acked: new Set(), done: null, over: "", abort: new AbortController() });
   const response = await app.api.open("/v1/queries", { method: "POST", body, signal: run.abort.signal });
   let failure = null;
   await readEvents(response, "", (events) => {
@@ -83,6 +83,9 @@ async function ask(app, run, body) {
 
 function take(run, kind, data) {
   run[kind === "ack" ? "acks" : "answers"]++;
+  if (kind === "ack") {
+    run.acked.add(data.from);
+  }
   if (run.rows.length < MOST_LISTED) {
     run.rows.push({ kind, data, after: (performance.now() - run.asked) / 1000 });
   }
@@ -200,7 +203,7 @@ function resultsCard() {
         rows.append(answerRow(run.rows[drawn]));
       }
       setText(status, statusOf(run));
-      const missing = run.done === null ? [] : unanswered(run.done);
+      const missing = run.done === null ? [] : unanswered(run);
       silentTitle.hidden = missing.length === 0;
       setText(silentTitle, `No answer from ${counted(missing.length, "member")}`);
       silent.replaceChildren(
@@ -211,8 +214,8 @@ function resultsCard() {
   };
 }
 
-function unanswered({ silent, absent }) {
-  return [...silent.map((name) => ({ name, reason: "silent" })), ...absent];
+function unanswered({ acked, done: { silent, absent } }) {
+  return [...silent.map((name) => ({ name, reason: acked.has(name) ? "acknowledged, but no handler answered" : "silent" })), ...absent];
 }
 
 function missingLine({ name, reason }) {
@@ -239,7 +242,7 @@ function statusOf(run) {
   const heard = `${counted(run.answers, "answer")}${run.acks > 0 ? `, ${counted(run.acks, "ack")}` : ""}`;
   const more = run.answers + run.acks > run.rows.length ? ` (the first ${count(run.rows.length)} are listed)` : "";
   if (run.done !== null) {
-    const missing = unanswered(run.done).length;
+    const missing = unanswered(run).length;
     if (missing === 0 && run.answers + run.acks === 0) {
       return "No member matches, so nobody was asked.";
     }

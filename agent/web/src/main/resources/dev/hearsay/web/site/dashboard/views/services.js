@@ -30,6 +30,10 @@ export function servicesView(app) {
     title: () => (view.service === null ? "Services" : visible(cut(view.service, 60))),
     show: ([name]) => {
       view.service = name?.toLowerCase() ?? null;
+      if (ends === null && name !== undefined) {
+        // A link from another page must show its service, whatever was filtered earlier.
+        parts.clearFilter();
+      }
       parts.pager.reset();
       showing = true;
       ends ??= [app.frames.watch(["services"], () => draw(parts, view, catalog)), ...follow(app, catalog)];
@@ -91,6 +95,11 @@ function skeleton(view) {
     instances: el("ul", { id: "instances" }),
     none: el("p", { class: "empty", id: "instances-none" }),
     pager: new Pager("instances", ROWS, view.redraw),
+    clearFilter: () => {
+      input.value = "";
+      view.test = () => true;
+      parts.counts.element.querySelectorAll("[aria-pressed=true]").forEach((button) => button.click());
+    },
   };
   parts.lists = el(
     "div",
@@ -190,6 +199,6 @@ function drawInstances(parts, view, matching, total) {
     parts.none,
     total === 0
       ? "No member offers this service. Instances disappear when their member leaves, and are critical while it is failed."
-      : "No instance matches. Each word must be in a name, an address, a tag, metadata (version=2), or a failing check.",
+      : "No instance matches. Each word must be a status, or be in a name, an address, a tag, metadata (version=2), or a failing check.",
   );
 }

@@ -76,8 +76,11 @@ function openForm() {
   const form = el("form", { class: "row", id: "open-form" }, type, name, el("button", {}, "Open"));
   form.addEventListener("submit", (event) => {
     event.preventDefault();
-    location.hash = hashOf("state", type.value, name.value);
-    name.value = "";
+    const chosen = type.value;
+    location.hash = hashOf("state", chosen, name.value);
+    // Unlike an assignment, this does not mark the empty field as invalid.
+    form.reset();
+    type.value = chosen;
   });
   return form;
 }

@@ -34,8 +34,9 @@ export function tokenForm(app) {
     problem,
   );
   const dialog = el("dialog", { class: "dialog", id: "token-dialog", "aria-labelledby": "token-title" }, form);
-  // Without a token there is nothing to go back to.
+  // Without a token there is nothing to go back to. A browser closes it on a second Escape all the same.
   dialog.addEventListener("cancel", (event) => event.preventDefault());
+  dialog.addEventListener("close", () => app.frames.mark("connection"));
   form.addEventListener("submit", (event) => {
     event.preventDefault();
     app.session.useToken(input.value.trim());

@@ -21,7 +21,7 @@ const KEEP = "keep";
  *
  * @param type of the collection
  * @param write writes what writeOf takes, and gets the entry that is edited, or null; throws what formProblem takes
- * @returns {element, edit(entry), follow(entry)}: edit fills the form with an entry, and follow tells it the counter that it adds to
+ * @returns {element, edit(entry), follow(entry), forgetResult()}: edit fills the form with an entry, and follow tells it the counter that it adds to
  */
 export function writeForm(type, write) {
   const fields = fieldsOf(type);
@@ -69,6 +69,7 @@ export function writeForm(type, write) {
       result.textContent = entry.value === undefined ? `The value is not text (${payloadText(undefined, entry.valueBase64)}). It stays unless you type another.` : "";
       value.focus();
     },
+    forgetResult: () => formProblem(element, result, null),
     // The default shows only until the reader types.
     follow: (counter) => (ttl.defaultValue = counter.ttl === undefined ? "" : KEEP),
   };
