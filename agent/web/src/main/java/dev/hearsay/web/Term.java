@@ -47,10 +47,10 @@ final class Term extends Code {
                 for (int column = 0; column < cells.size(); column++) {
                     String heading = headings.get(column);
                     if (column == 0 || PREFIXES.containsKey(heading)) {
-                        // A heading such as "hearsay." is the beginning of each name below it.
+                        // A heading such as "hearsay." or "state_" is the beginning of each name below it.
                         mark(
                                 cells.get(column),
-                                heading.endsWith(".") ? heading : PREFIXES.getOrDefault(heading, ""),
+                                heading.matches("\\S+[._]") ? heading : PREFIXES.getOrDefault(heading, ""),
                                 taken);
                     }
                 }

@@ -6,14 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.agent.AgentProcess;
 import dev.hearsay.agent.config.Setting;
+import dev.hearsay.api.internal.FigureMeters;
+import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.runtime.Traffic;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -70,6 +75,7 @@ class ManualPageTest {
         "O(log N), How Hearsay works",
         "maximum value size, Limits",
         "k8s, Kubernetes",
+        "back up, Backup and restore",
         "address already in use, Troubleshooting"
     })
     void searchPutsTheRightPageFirst(String words, String page) {
@@ -78,7 +84,7 @@ class ManualPageTest {
     }
 
     @Test
-    void searchPutsEveryConditionSettingAndCommandFirst() throws Exception {
+    void searchPutsEveryConditionSettingMetricAndCommandFirst() throws Exception {
         Map<String, String> wanted = new TreeMap<>();
         for (Setting setting : Setting.values()) {
             wanted.put(setting.key(), "#term-" + setting.key());
@@ -91,6 +97,15 @@ class ManualPageTest {
         for (ConditionKind kind : ConditionKind.values()) {
             wanted.put(kind.text(), "reference/conditions.html#term-" + kind.text());
         }
+        Stream.concat(Stream.of(Counter.values()), Stream.of(Traffic.Kind.values()))
+                .map(counter -> "hearsay_" + counter.name().toLowerCase(Locale.ROOT) + "_total")
+                .forEach(counter -> wanted.put(counter, "reference/metrics.html#"));
+        for (String gauge : FigureMeters.GAUGES) {
+            wanted.put("hearsay_" + gauge.replaceFirst("_ms$", "_seconds"), "reference/metrics.html#");
+        }
+        wanted.put("hearsay_state_propagation_seconds_bucket", "reference/metrics.html#term-");
+        wanted.put("hearsay.state_entries", "reference/metrics.html#term-entries");
+        wanted.put("hearsay_of_a_later_release", "reference/metrics.html");
         Process help = new ProcessBuilder(AgentProcess.hearsay("help"))
                 .redirectErrorStream(true)
                 .start();
@@ -123,6 +138,8 @@ class ManualPageTest {
                   }
                   answer(wrong);
                 })()""", wanted));
+        search("hearsay_probes_failed_total").size(1280, 800).picture("manual-search-metric");
+        browser.size(390, 844).picture("manual-search-metric-phone").size(1280, 900);
         search("no_majority")
                 .picture("manual-search-name")
                 .find("#search-field")
@@ -143,6 +160,14 @@ class ManualPageTest {
                       .map((table) => `${document.title}, ${table.scrollWidth} px: ${table.rows[0].textContent.replace(/\\s+/g, " ")}`)"""));
         }
         assertEquals(List.of(), cut);
+    }
+
+    @Test
+    void aPhoneScrollsTheChartInsteadOfShrinkingIt() throws IOException {
+        browser.size(390, 844).open(server.page("docs/reference/performance.html"));
+        browser.run("document.querySelector('.document img').scrollIntoView()");
+        assertTrue(browser.find(".document img").getSize().getWidth() >= 720);
+        browser.fits().picture("manual-chart-phone").size(1280, 800).picture("manual-chart");
     }
 
     @Test

@@ -6,8 +6,8 @@ const ROOT = new URL("..", import.meta.url);
 const MAX_RESULTS = 12;
 const MAX_RESULTS_PER_PAGE = 2;
 const MAX_DEFINITIONS = 4;
-/** Where a name that several pages define is looked up first. */
-const REFERENCE = ["reference/conditions", "run/agent", "reference/configuration", "reference/settings", "reference/"];
+/** How the names of metrics begin in Prometheus. */
+const METRIC = "hearsay_";
 const EXCERPT_BEFORE = 50;
 const EXCERPT_LENGTH = 170;
 
@@ -35,7 +35,9 @@ async function buildIndex() {
       builder.add({ id, title, text: withClosedSpellings(`${page} ${text}`) }, { boost: heading ? 1 : 1.5 });
     });
   });
-  return { sections, index };
+  const terms = sections.flatMap(({ url, page, terms }) =>
+    terms.map(({ name, full, anchor, text }) => ({ url: `${url.split("#")[0]}#${anchor}`, page, heading: full, text, name })));
+  return { sections, terms, index };
 }
 
 /** Resolves to undefined if the sections cannot be fetched. The next call then tries again. */
@@ -44,8 +46,17 @@ function load() {
 }
 
 /** A section's score is multiplied by the number of words that it has. The last word may be incomplete. */
-function find(index, words) {
+function find(index, words, typed) {
   const hits = new Map();
+  const add = (matches, count) => {
+    for (const { ref, score } of matches) {
+      const hit = hits.get(ref) ?? { words: 0, score: 0 };
+      hits.set(ref, { ref, words: hit.words + count, score: hit.score + score * count });
+    }
+  };
+  // Two words may be one in the manual, so that "back up" also finds "backup".
+  const all = lunr.tokenizer(typed);
+  all.slice(1).forEach((second, i) => add(index.query((query) => query.term(`${all[i]}${second}`, { boost: 10 })), 2));
   words.forEach((word, position) => {
     const matches = index.query((query) => {
       query.term(word, { boost: 10 });
@@ -53,10 +64,7 @@ function find(index, words) {
         query.term(`${word}*`, { usePipeline: false });
       }
     });
-    for (const { ref, score } of matches) {
-      const hit = hits.get(ref) ?? { words: 0, score: 0 };
-      hits.set(ref, { ref, words: hit.words + 1, score: hit.score + score });
-    }
+    add(matches, 1);
   });
   return [...hits.values()].sort((a, b) => b.words * b.score - a.words * a.score);
 }
@@ -66,32 +74,41 @@ function plain(name) {
   return name.replace(/^(\.\/)?hearsay[. ]|^-+/, "").replaceAll("-", "_").toLowerCase();
 }
 
-/** The table rows that define this name, as sections. The exact spelling comes first, and then the reference pages. */
-function definitions(sections, name) {
-  const rank = (url, term) => {
-    const place = REFERENCE.findIndex((part) => url.includes(part));
-    return (term.full === name || term.name === name ? 0 : 10) + (place < 0 ? REFERENCE.length : place);
-  };
-  const rows = sections
-    .flatMap(({ url, page, terms }) =>
-      terms
-        .filter((term) => plain(term.full) === plain(name) || term.name === name)
-        .map((term) => ({ url: `${url.split("#")[0]}#${term.anchor}`, page, heading: term.full, text: term.text, rank: rank(url, term) })),
-    )
-    .sort((a, b) => a.rank - b.rank);
+/** What the spellings of one metric have in common: "hearsay_state_delay_p50_seconds" and "state_delay_p50_ms". */
+function plainMetric(name) {
+  return name.replace(/^hearsay[._]|(_ms|_seconds)?(_total|_bucket|_count|_sum)?$/g, "");
+}
+
+/** The table rows that define this name: a command, then exact spellings, then others. Of equals, the page with the most names leads. */
+function definitions(terms, name) {
+  const pages = Map.groupBy(terms, ({ page }) => page);
+  const rank = (term) => [term.heading === `hearsay ${name}`, term.heading === name, term.name === name, true].indexOf(true);
+  const rows = terms
+    .filter((term) => term.name === name || plain(term.heading) === plain(name))
+    .sort((a, b) => rank(a) - rank(b) || pages.get(b.page).length - pages.get(a.page).length);
   return rows.filter((row, i) => rows.findIndex(({ text }) => text === row.text) === i).slice(0, MAX_DEFINITIONS);
 }
 
+/** The place of a metric on the page that defines the most metrics: its row, else a section that names it, else the page's top. */
+function metric({ sections, terms }, name) {
+  const pages = Map.groupBy(terms.filter(({ heading }) => heading.startsWith(METRIC)), ({ page }) => page);
+  const [home] = [...pages.keys()].sort((a, b) => pages.get(b).length - pages.get(a).length);
+  const [rows, parts] = [terms, sections].map((all) => all.filter(({ page }) => page === home));
+  const same = (other) => plainMetric(other) === plainMetric(name);
+  return [rows.find(({ heading }) => same(heading)) ?? parts.find(({ text }) => text.split(/\W/).some(same)) ?? parts[0]];
+}
+
 /** The sections for what the reader has typed: those that define it, those that have such a name literally, and then the rest. */
-function rankedSections({ sections, index }, typed, words) {
+function rankedSections(loaded, typed, words) {
   const isName = /^\S*[-_.]\w\S*$/.test(typed);
   const literal = ({ heading, text }) => isName && `${heading} ${text}`.includes(typed);
+  const first = isName && typed.startsWith(METRIC) ? metric(loaded, typed) : definitions(loaded.terms, typed.replace(/^--/, "-"));
   const perPage = new Map();
-  const others = find(index, words)
-    .map((hit) => sections[hit.ref])
+  const others = find(loaded.index, words, typed)
+    .map((hit) => loaded.sections[hit.ref])
     .sort((a, b) => literal(b) - literal(a))
     .filter(({ page }) => perPage.set(page, (perPage.get(page) ?? 0) + 1).get(page) <= MAX_RESULTS_PER_PAGE);
-  return [...definitions(sections, typed.replace(/^--/, "-")), ...others].slice(0, MAX_RESULTS);
+  return [...new Set([...first, ...others])].slice(0, MAX_RESULTS);
 }
 
 function excerpt(text, words) {
