@@ -1,5 +1,6 @@
 /**
- * Network coordinates (Vivaldi, Dabek et al. 2004, as in Serf): how far apart two members are, without measuring each pair.
+ * Network coordinates: how far apart two members are, without measuring each pair. The algorithm is Vivaldi (Dabek et
+ * al. 2004), as in Serf.
  *
  * <p><b>Public API:</b> {@link dev.hearsay.core.coordinate.Coordinate}. Everything else here is internal.
  */
