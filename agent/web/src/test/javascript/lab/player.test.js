@@ -1,6 +1,7 @@
 /** The clock of runs: playing, going back, acting now and in the past. Run by PagesTest. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { shareOf } from "../../site/lab/faults.js";
 import { readLink, writeLink } from "../../site/lab/link.js";
 import { valueOf } from "../../site/lab/settings.js";
 import { KIND, PROCESS } from "../../site/common/playback.js";
@@ -196,6 +197,31 @@ test("two settings have one clock, and an action happens to both at the same mom
   assert.deepEqual(b.actions[0].nodes, [5]);
 });
 
+test("a paused player acts at the moment that it shows, at any speed", async () => {
+  const { player } = await aPlayer();
+  player.speed = 10;
+  player.play();
+  await playUntil(player, 2900, { ms: 0 });
+  player.pause();
+  player.seek(1600);
+  assert.deepEqual(await player.act({ do: "crash", nodes: [4] }), { at: 1600, forked: true });
+});
+
+test("an action that only one side refuses is listed", async () => {
+  const { player } = await aPlayer(0, [{ n: 30 }, { n: 10 }]);
+  player.tracks[1].act = () => Promise.reject(new Error("node 5 is down"));
+  await player.act({ do: "crash", nodes: [5, 20] });
+  assert.deepEqual(player.actions, [{ at: 0, do: "crash", nodes: [5, 20] }]);
+});
+
+test("a share of the nodes is that share of each side", () => {
+  for (const sizes of [[100, 1000], [1000, 100], [40, 40], [30]]) {
+    const all = Array.from({ length: Math.max(...sizes) }, (_, node) => node);
+    const chosen = shareOf(sizes, 50, all, (from, count) => from.slice(0, count));
+    assert.deepEqual(sizes.map((n) => chosen.filter((node) => node < n).length), sizes.map((n) => n / 2));
+  }
+});
+
 test("what the engine refuses is told, with its reason", async () => {
   const { player } = await aPlayer();
   player.play();
@@ -215,6 +241,7 @@ test("a link carries a second setting, and says what it cannot carry", async () 
   assert.deepEqual((await readLink(engine, "#protocol=push&versus&protocol=pull?")).problems, ["B: bad"]);
   const long = await writeLink(engine, two.settings, [{ text: "&do".repeat(3000) }]);
   assert.deepEqual(long, { link: "protocol=push&versus&protocol=pull", complete: false });
+  assert.equal((await writeLink(engine, two.settings, Array(201).fill({}))).complete, false);
   const odd = await readLink(engine, "#protocol=push&versus&protocol=swim");
   assert.equal(odd.settings.length, 1);
   assert.match(odd.problems[0], /'protocol'/);
@@ -227,5 +254,7 @@ test("a value that breaks its rule is named with the rule, and never bent", () =
     assert.deepEqual(valueOf(spec, text), { rule: "must be a whole number from 1 to 20" }, text);
   }
   assert.deepEqual(valueOf({ type: "number", min: 0, max: 90 }, "2.5"), { value: 2.5 });
+  const nodes = { type: "int", min: 2, max: 100_000 };
+  assert.deepEqual(["1,000", "1,5", "0,500"].map((text) => valueOf(nodes, text).value), [1000, undefined, undefined]);
   assert.match(valueOf({ type: "choice", choices: ["a", "b"] }, "c").rule, /a, b/);
 });

@@ -32,8 +32,8 @@ class LabScenarioTest {
         assertEquals(Duration.ofMillis(61_400), scenario.duration());
         assertEquals(100, scenario.members().count());
         assertTrue(text.startsWith("# From the lab: #protocol=" + protocol), text);
-        assertTrue(text.contains("# Left out: crash of n5 at 150ms, which cannot be done"), text);
-        assertTrue(text.contains("# Left out: resume of n41"), text);
+        assertTrue(text.contains("# Left out: crash at 150ms, because node 5 is down"), text);
+        assertTrue(text.contains("# Left out: resume at 1400ms, because node 41 is running"), text);
         assertTrue(text.contains("- {at: 100ms, crash: [n5..n9, n20]}"), text);
         assertTrue(text.contains("- {at: 200ms, for: 100.5ms, pause: n31}"), text);
         assertTrue(text.contains("- {at: 200ms, for: 200ms, pause: n32}"), text);

@@ -4,13 +4,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 
 /**
  * A fault or repair that the user applies to a run.
  *
  * @param at its time, in milliseconds of virtual time, 0 to {@value #MAX_MILLIS}
  * @param deed its kind
- * @param nodes the affected nodes; for a partition, one side
+ * @param nodes the affected nodes, in ascending order; for a partition, one side
  * @param value the share of packets that are lost from then on, in percent; otherwise 0
  */
 record LabAction(double at, Deed deed, List<Integer> nodes, double value) {
@@ -43,12 +44,12 @@ record LabAction(double at, Deed deed, List<Integer> nodes, double value) {
     }
 
     /**
-     * Checks the ranges.
+     * Checks the ranges, and keeps only what a link can say: neither the order of nodes, nor a fourth decimal.
      *
      * @throws IllegalArgumentException naming the field, the value and the rule
      */
     LabAction {
-        nodes = List.copyOf(nodes);
+        nodes = List.copyOf(new TreeSet<>(nodes));
         if (!(at >= 0 && at <= MAX_MILLIS)) {
             throw new IllegalArgumentException("at '" + Numbers.finite(at) + "': must be a time in milliseconds, 0 to "
                     + Numbers.text(MAX_MILLIS));
@@ -60,6 +61,8 @@ record LabAction(double at, Deed deed, List<Integer> nodes, double value) {
         if (deed == Deed.LOSS && !(value >= 0 && value <= MAX_LOSS)) {
             throw new IllegalArgumentException("loss '" + Numbers.finite(value) + "': must be 0 to 100, in percent");
         }
+        at = Numbers.rounded(at);
+        value = Numbers.rounded(value);
     }
 
     /**

@@ -1,11 +1,11 @@
 package dev.hearsay.lab;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeSet;
 
 /**
  * Reads and writes the part of a link after the {@code #}: {@code
@@ -105,7 +105,7 @@ final class LabLink {
 
     /** Parses a list of nodes. {@code 17.20-25} is node 17 and nodes 20 to 25. */
     private static List<Integer> nodes(String text, int all) {
-        List<Integer> nodes = new ArrayList<>();
+        boolean[] named = new boolean[all];
         for (String part : parts(text, '.')) {
             int dash = part.indexOf('-');
             double first = number("nodes", dash < 0 ? part : part.substring(0, dash));
@@ -114,7 +114,11 @@ final class LabLink {
                 throw new IllegalArgumentException(
                         "nodes '" + LabJson.shortened(part) + "': the nodes are 0 to " + (all - 1));
             }
-            for (int node = (int) first; node <= last && nodes.size() < all; node++) {
+            Arrays.fill(named, (int) first, (int) last + 1, true);
+        }
+        List<Integer> nodes = new ArrayList<>();
+        for (int node = 0; node < all; node++) {
+            if (named[node]) {
                 nodes.add(node);
             }
         }
@@ -182,9 +186,8 @@ final class LabLink {
         return link.toString();
     }
 
-    /** Formats the numbers in ascending order, with consecutive ones as a range. */
-    static String ranges(List<Integer> nodes, String to, String between) {
-        List<Integer> sorted = new ArrayList<>(new TreeSet<>(nodes));
+    /** Formats ascending numbers, with consecutive ones as a range. */
+    static String ranges(List<Integer> sorted, String to, String between) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < sorted.size(); i++) {
             int first = i;

@@ -21,6 +21,9 @@ final class LabScenario {
     /** How long the scenario goes on after the last action. A guess. */
     private static final double REST_MILLIS = 60_000;
 
+    /** The shortest time that the file tells apart. */
+    private static final double INSTANT_MILLIS = 0.001;
+
     private final LabSettings settings;
     private final List<LabAction> actions;
     private final StringBuilder text = new StringBuilder();
@@ -30,13 +33,13 @@ final class LabScenario {
     /** When each paused node was paused. */
     private final Map<Integer, Double> paused = new TreeMap<>();
 
-    private final boolean[] down;
+    /** When the last pause of a node ended. */
+    private final Map<Integer, Double> resumed = new TreeMap<>();
 
     private LabScenario(LabSettings settings, List<LabAction> actions) {
         this.settings = settings;
         this.actions = new ArrayList<>(actions);
         this.actions.sort((one, other) -> Double.compare(one.at(), other.at()));
-        down = new boolean[settings.nodes()];
     }
 
     /**
@@ -125,8 +128,17 @@ final class LabScenario {
      * that ends it.
      */
     private void faults() {
+        ActionRules rules = new ActionRules(settings.nodes());
         for (int i = 0; i < actions.size(); i++) {
             LabAction action = actions.get(i);
+            try {
+                action = rules.admit(action);
+            } catch (IllegalStateException e) {
+                if (leftOut.size() < Run.MAX_REFUSED) {
+                    leftOut.add(action.deed().text + " at " + millis(action.at()) + ", because " + e.getMessage());
+                }
+                continue;
+            }
             switch (action.deed()) {
                 case CRASH, RESTART, PAUSE, RESUME -> processes(action);
                 case PARTITION ->
@@ -150,42 +162,29 @@ final class LabScenario {
     }
 
     private void processes(LabAction action) {
-        List<Integer> can = new ArrayList<>();
+        double at = action.at();
         for (int node : action.nodes()) {
-            boolean fits = switch (action.deed()) {
-                case RESTART -> down[node];
-                case RESUME -> paused.containsKey(node);
-                case PAUSE -> !down[node] && !paused.containsKey(node);
-                default -> !down[node];
-            };
-            if (fits && !can.contains(node)) {
-                can.add(node);
-            } else if (leftOut.size() < Run.MAX_REFUSED) {
-                leftOut.add(
-                        action.deed().text + " of n" + node + " at " + millis(action.at()) + ", which cannot be done");
-            }
-        }
-        for (int node : can) {
             if (action.deed() == Deed.PAUSE) {
-                paused.put(node, action.at());
+                // At one moment, a scenario begins its faults first. The end of the last pause would end this one.
+                paused.put(node, resumed.getOrDefault(node, -1.0) == at ? at + INSTANT_MILLIS : at);
             } else if (paused.containsKey(node)) {
-                endPause(node, action.at());
+                endPause(node, at);
             }
-            down[node] = action.deed() == Deed.CRASH || (down[node] && action.deed() != Deed.RESTART);
         }
-        if (!can.isEmpty() && (action.deed() == Deed.CRASH || action.deed() == Deed.RESTART)) {
-            fault(action.at(), -1, action.deed().text + ": " + members(can));
+        if (action.deed() == Deed.CRASH || action.deed() == Deed.RESTART) {
+            fault(at, -1, action.deed().text + ": " + members(action.nodes()));
         }
     }
 
     private void endPause(int node, double at) {
         double since = Objects.requireNonNull(paused.remove(node));
+        resumed.put(node, at);
         fault(since, at, "pause: n" + node);
     }
 
     /** Adds a fault, which lasts for good if {@code until} is -1. One that ends as it begins is none. */
     private void fault(double at, double until, String what) {
-        if (until != at) {
+        if (until < 0 || until > at) {
             String lasting = until > at ? ", for: " + millis(until - at) : "";
             faults.add("  - {at: " + millis(at) + lasting + ", " + what + "}");
         }

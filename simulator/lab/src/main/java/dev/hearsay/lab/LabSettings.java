@@ -87,7 +87,7 @@ record LabSettings(Protocol protocol, Map<String, Double> values) {
         }
         String problem = field.problem(value, protocol);
         if (problem.isEmpty()) {
-            return value;
+            return Numbers.rounded(value);
         }
         problems.add(said instanceof String text ? field.rule(text, protocol) : problem);
         return field.usual(protocol);

@@ -13,11 +13,7 @@ interface Model {
     /** Returns the virtual time, in nanoseconds. */
     double now();
 
-    /**
-     * Applies an action at once.
-     *
-     * @throws RuntimeException saying why it cannot be done
-     */
+    /** Applies an action that {@link ActionRules} has admitted, at once. */
     void act(LabAction action);
 
     /** Returns a hash that is equal for equal runs. */

@@ -21,6 +21,11 @@ final class Numbers {
         return whole + "." + decimals;
     }
 
+    /** Returns the number that {@link #text} stands for. */
+    static double rounded(double number) {
+        return Math.floor(number * THOUSANDTHS + 0.5) / THOUSANDTHS;
+    }
+
     /** Like {@link #text}, but also formats NaN and numbers that are too large for it. */
     static String finite(double number) {
         return Math.abs(number) < 1e15

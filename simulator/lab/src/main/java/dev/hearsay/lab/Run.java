@@ -25,6 +25,7 @@ public final class Run {
     private final LabSettings settings;
     private final Records records = new Records();
     private final Model model;
+    private final ActionRules rules;
 
     /** The future actions, the earliest first. */
     private final Deque<LabAction> waiting = new ArrayDeque<>();
@@ -33,6 +34,7 @@ public final class Run {
 
     Run(LabSettings settings) {
         this.settings = settings;
+        rules = new ActionRules(settings.nodes());
         model = settings.protocol() == Protocol.SWIM
                 ? new SwimModel(settings, records)
                 : new SpreadModel(settings, records);
@@ -71,7 +73,7 @@ public final class Run {
 
     private void act(LabAction action) {
         try {
-            model.act(action);
+            model.act(rules.admit(action));
         } catch (IllegalArgumentException | IllegalStateException e) {
             if (refused.size() < MAX_REFUSED) {
                 refused.add(Numbers.text(action.at()) + " ms, " + action.deed().text + ": " + e.getMessage());
@@ -86,8 +88,8 @@ public final class Run {
     }
 
     /**
-     * Applies an action at its time, or at once if that has passed. If a later one turns out to be impossible, {@link
-     * #totals} lists it.
+     * Applies an action at its time, or at once if that has passed. It skips the nodes that it does not fit. If a later
+     * one turns out to fit none, {@link #totals} lists it.
      *
      * @param actionJson {@code {"at": 2500, "do": "crash", "nodes": [17, 18]}}
      * @throws IllegalArgumentException if it makes no sense
@@ -98,7 +100,7 @@ public final class Run {
         LabAction action = LabAction.of(actionJson);
         action.check(settings.nodes());
         if (action.nanos() <= model.now()) {
-            model.act(action);
+            model.act(rules.admit(action));
             return;
         }
         if (waiting.size() == MAX_WAITING) {

@@ -173,7 +173,7 @@ final class SwimModel implements Model, Simulation.Listener {
     }
 
     private void crash(int node) {
-        SimNode machine = running(node);
+        SimNode machine = sim.node(node);
         MemberTable members = machine.members();
         // Withdraw its accusations, so that a page stops counting them.
         for (int i = 0; i < members.size(); i++) {
@@ -187,27 +187,17 @@ final class SwimModel implements Model, Simulation.Listener {
     }
 
     private void restart(int node) {
-        if (sim.node(node).isUp()) {
-            throw new IllegalStateException(
-                    "node " + node + " runs: only a process that has ended can be started again");
-        }
         sim.restart(node);
         records.process(now(), node, UP);
         rejoining.join(node);
     }
 
     private void pause(int node) {
-        if (running(node).isPaused()) {
-            throw new IllegalStateException("node " + node + " stands still already");
-        }
         sim.pause(node);
         records.process(now(), node, PAUSED);
     }
 
     private void resume(int node) {
-        if (!running(node).isPaused()) {
-            throw new IllegalStateException("node " + node + " does not stand still: only a paused process can go on");
-        }
         records.process(now(), node, UP);
         sim.resume(node);
     }

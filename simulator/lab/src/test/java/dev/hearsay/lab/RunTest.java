@@ -97,9 +97,7 @@ class RunTest {
         refused(
                 "crash: node 99 is not there: the nodes are 0 to 49",
                 () -> run.act("{\"at\":0,\"do\":\"crash\",\"nodes\":[99]}"));
-        refused(
-                "node 3 runs: only a process that has ended can be started again",
-                () -> run.act("{\"at\":0,\"do\":\"restart\",\"nodes\":[3]}"));
+        refused("node 3 is running", () -> run.act("{\"at\":0,\"do\":\"restart\",\"nodes\":[3]}"));
         refused("crash: must name nodes", () -> run.act("{\"at\":0,\"do\":\"crash\"}"));
         refused(
                 "heal is done to no nodes in particular: must name none",

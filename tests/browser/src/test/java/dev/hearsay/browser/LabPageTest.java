@@ -132,7 +132,7 @@ class LabPageTest {
             browser.picture("lab-fold-" + example);
             assertEquals("", browser.run("""
                     scrollTo(0, 0);
-                    return [...document.querySelectorAll("#legend, #faults button, #play")]
+                    return [...document.querySelectorAll("#legend, #faults button, #play, #status")]
                       .filter((e) => e.getClientRects().length > 0 && e.getBoundingClientRect().bottom > innerHeight)
                       .map((e) => `${e.id} ends at ${e.getBoundingClientRect().bottom}`).join(", ")"""), example);
         }
@@ -271,6 +271,17 @@ class LabPageTest {
         browser.accessible("the detectors").fits().picture("detectors");
         browser.size(360, 2200).fits().picture("detectors-phone").size(1280, 900);
         browser.type("[name=jitter]", "9999\t").says("#problem", "from 0 to 5000");
+        assertEquals(true, browser.runLong("""
+                const answer = arguments[0];
+                const problem = document.querySelector("#problem");
+                const post = Worker.prototype.postMessage;
+                Worker.prototype.postMessage = function (message) {
+                  Worker.prototype.postMessage = post;
+                  this.addEventListener("message", () => setTimeout(() => answer(!problem.hidden)), { once: true });
+                  location.hash = "jitter=700&timeout=50";
+                  post.call(this, message);
+                };
+                location.hash = "jitter=700";"""), "the result of earlier settings leaves the error alone");
         browser.open(server.page("detectors.html#jitter=0&timeout=9000"))
                 .says("#timeout-result", "False suspicions: 0.");
     }
@@ -390,6 +401,29 @@ class LabPageTest {
         browser.click("#step").says("#clock", "1.00 s");
         browser.click("#cut-share").says("#actions", "cut off").click("#heal").says("#actions", "heal");
         assertEquals(List.of(), scenarioOf("0").faults());
+    }
+
+    @Test
+    void aRefusedScenarioOffersNoCopyAndLeavesNoMessageUnderTheOtherSide() throws IOException {
+        ready("#protocol=push&n=100&versus&protocol=broadcast&n=100");
+        String choose = "const s = document.querySelector('#scenario-of'); s.value = arguments[0];"
+                + " s.dispatchEvent(new Event('change'))";
+        browser.click("#open-scenario").says("#scenario-text", "lab-push").run(choose, "1");
+        browser.says("#scenario-said", "central server").size(1280, 800).picture("lab-refused");
+        browser.size(390, 844).picture("lab-refused-phone").size(1280, 900);
+        assertFalse(browser.all("#scenario-copy").get(0).isDisplayed());
+        browser.run(choose, "0");
+        browser.says("#scenario-text", "lab-push").find("#scenario-copy");
+        assertEquals("", browser.run("return document.querySelector('#scenario-said').textContent"));
+    }
+
+    @Test
+    void aShareIsThatShareOfEachSide() throws IOException {
+        ready("#protocol=push&n=100&versus&protocol=push&n=1000");
+        browser.type("#share", "50").click("#crash-share").says("#actions", "crash 500 nodes");
+        browser.says("#status", "of 50 that run").says("#status", "of 500 that run");
+        browser.size(1280, 800).picture("lab-share").size(390, 844).picture("lab-share-phone");
+        browser.size(1280, 900).click("#restart-all").says("#actions", "restart 500 nodes");
     }
 
     @Test

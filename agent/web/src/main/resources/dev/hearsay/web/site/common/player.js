@@ -58,6 +58,11 @@ export class Player {
     this.seek(0);
   }
 
+  /** The track that has all nodes that any has. */
+  get largest() {
+    return this.tracks.toSorted((one, other) => other.settings.n - one.settings.n)[0];
+  }
+
   /** Where all runs have come to, ms. */
   get head() {
     return Math.min(...this.tracks.map((track) => (track.over ? Infinity : track.head)), LONGEST);
@@ -68,9 +73,10 @@ export class Player {
     return this.tracks.every((track) => track.over) ? Math.max(...this.tracks.map((track) => track.playback.end)) : Infinity;
   }
 
-  /** Whether what is shown is as far as the runs have come, but for what they are ahead. */
+  /** Whether what is shown is as far as the runs have come, but for what they are ahead while they play. */
   get live() {
-    return this.tracks.every((track) => track.head <= this.now + AHEAD * this.speed * 2 + 1);
+    const ahead = this.playing ? AHEAD * this.speed * 2 : 0;
+    return this.tracks.every((track) => track.head <= this.now + ahead + 1);
   }
 
   /** Whether nothing is to be seen any more after what is shown: all runs are at their end, or everybody has the rumor and is quiet. */
@@ -224,7 +230,11 @@ export class Player {
       await Promise.all(this.tracks.map((track) => track.idle()));
       const at = Math.ceil(Math.max(...this.tracks.map((track) => track.head)));
       const mine = this.tracks.map((track) => ({ track, action: fitting({ at, ...action }, track.settings.n) }));
-      await Promise.all(mine.map((one) => one.action && one.track.act(one.action)));
+      const results = await Promise.allSettled(mine.filter((one) => one.action).map((one) => one.track.act(one.action)));
+      // What has happened to one side belongs in the list, even if the other side has refused it.
+      if (results.length > 0 && results.every(({ status }) => status === "rejected")) {
+        throw results[0].reason;
+      }
       this.actions = ordered([...this.actions, { at, ...action }]);
       this.now = Math.max(this.now, at);
       this.#show();
@@ -257,13 +267,13 @@ export class Player {
   }
 }
 
-/** The action as far as it concerns nodes that there are, or null if it concerns none. Of two settings, one may be smaller. */
+/** The action as far as it concerns nodes that there are, or null if it concerns none or cuts off all. Of two settings, one may be smaller. */
 function fitting(action, n) {
   if (!action.nodes?.length) {
     return action;
   }
   const nodes = action.nodes.filter((node) => node < n);
-  return nodes.length === 0 ? null : { ...action, nodes };
+  return nodes.length === 0 || (action.do === "partition" && nodes.length === n) ? null : { ...action, nodes };
 }
 
 function ordered(actions) {

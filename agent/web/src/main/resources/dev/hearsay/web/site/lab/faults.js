@@ -75,11 +75,9 @@ export class Faults {
     if (share === null) {
       return;
     }
-    const able = this.#nodesIn(process);
-    const count = Math.round((share / 100) * this.#smallest());
-    const chosen = sample(able, Math.min(count, able.length));
+    const chosen = shareOf(this.#sizes(), share, this.#nodesIn(process), sample);
     if (chosen.length === 0) {
-      this.#session.say("warn", [`${share} % of ${nodes(this.#smallest())} is less than one node, so nothing happens.`]);
+      this.#session.say("warn", [`${share} % of the running nodes is less than one node, so nothing happens.`]);
       return;
     }
     this.#session.act({ do: what, nodes: chosen });
@@ -100,13 +98,15 @@ export class Faults {
     if (share === null) {
       return;
     }
-    const n = this.#smallest();
-    const count = Math.min(n - 1, Math.round((share / 100) * n));
-    if (count === 0) {
-      this.#session.say("warn", [`${share} % of ${nodes(n)} is less than one node, so nothing is cut off.`]);
+    const sizes = this.#sizes();
+    // The first node stays, so that no side is empty.
+    const able = Array.from({ length: Math.max(...sizes) - 1 }, (_, i) => i + 1);
+    const chosen = shareOf(sizes, share, able, (from, count) => from.slice(from.length - count));
+    if (chosen.length === 0) {
+      this.#session.say("warn", [`${share} % of ${nodes(Math.max(...sizes))} is less than one node, so nothing is cut off.`]);
       return;
     }
-    this.#session.act({ do: "partition", nodes: Array.from({ length: count }, (_, i) => n - count + i) });
+    this.#session.act({ do: "partition", nodes: chosen });
   }
 
   #setLoss() {
@@ -129,7 +129,7 @@ export class Faults {
   }
 
   #nodesIn(process) {
-    const { playback } = this.#session.player.tracks[0];
+    const { playback } = this.#session.player.largest;
     const found = [];
     playback.process.forEach((one, node) => {
       if (one === process) {
@@ -139,8 +139,8 @@ export class Faults {
     return found;
   }
 
-  #smallest() {
-    return this.#session.settings[0].n;
+  #sizes() {
+    return this.#session.settings.map(({ n }) => n);
   }
 
   #list() {
@@ -150,6 +150,25 @@ export class Faults {
       el("button", { type: "button", class: "plain", "aria-label": `Without: ${time(action.at)}, ${inWords(action)}`,
         title: "Replay the run without this action", onclick: () => this.#session.remove(action) }, "×")))));
   }
+}
+
+/**
+ * The nodes that make up that share of each size. An action happens to both sides as far as they have its nodes, so the smaller side's
+ * share comes from the nodes that both have, and the rest of the larger side's from those beyond.
+ *
+ * @param share in percent
+ * @param able the nodes to choose from, in order
+ * @param pick gives so many of a list of nodes, in order
+ */
+export function shareOf(sizes, share, able, pick) {
+  let chosen = [];
+  let begin = 0;
+  for (const n of sizes.toSorted((one, other) => one - other)) {
+    const from = able.filter((node) => node >= begin && node < n);
+    chosen = chosen.concat(pick(from, Math.min(from.length, Math.round((share / 100) * n) - chosen.length)));
+    begin = n;
+  }
+  return chosen;
 }
 
 function inWords(action) {

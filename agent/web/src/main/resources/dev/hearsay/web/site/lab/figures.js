@@ -13,6 +13,8 @@ export class Figures {
 
   constructor(session) {
     this.#session = session;
+    // The words about the earlier run must not stay beside the new one.
+    session.addEventListener("loaded", () => (this.#said = -SAY_EACH));
   }
 
   /** @param wall ms @param settled whether nothing moves: then the last word is said at once */

@@ -1,7 +1,8 @@
 /** Links of the lab: what the engine writes for A with its actions, and, if two are compared, for B behind a word of its own. */
 const BESIDE = "&versus&";
-/** Characters of the part of a setting: the engine reads no more. */
+/** Characters of the part of a setting, and actions: the engine reads no more. */
 const CHARACTERS_MOST = 8000;
+const ACTIONS_MOST = 200;
 
 /** {settings: [A] or [A, B], actions, problems}. Never fails: what cannot be read has its default and a problem in words. */
 export async function readLink(engine, link) {
@@ -30,10 +31,10 @@ export async function readLink(engine, link) {
   return { settings: [a.settings, b.settings], actions, problems };
 }
 
-/** What stands behind '#': {link, complete}. If the actions name so many nodes that nobody could read the link, it is without them. */
+/** What stands behind '#': {link, complete}. If the engine could not read so many actions or nodes, the link is without them. */
 export async function writeLink(engine, settings, actions) {
   const [first, ...rest] = await Promise.all(settings.map((one, i) => engine.link(one, i === 0 ? actions : [])));
-  const complete = first.length <= CHARACTERS_MOST;
+  const complete = first.length <= CHARACTERS_MOST && actions.length <= ACTIONS_MOST;
   const readable = complete ? first : await engine.link(settings[0], []);
   return { link: [readable, ...rest].join(BESIDE), complete };
 }

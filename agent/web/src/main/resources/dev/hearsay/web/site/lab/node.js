@@ -1,7 +1,7 @@
 /** The chosen node: its state, what it thinks, who thinks what of it, and what can be done to it. */
 import { byId, el } from "../common/dom.js";
 import { BELIEF, PROCESS, RUMOR } from "../common/playback.js";
-import { number } from "./words.js";
+import { number, parseNumber } from "./words.js";
 
 /** Members that are named; of more, how many. */
 const NAMED_MOST = 12;
@@ -50,7 +50,7 @@ export class NodePanel {
       this.#session.say("warn", ["No node is selected. Click one on the stage, or enter its number."]);
       return;
     }
-    const process = player.tracks[0].playback.process[selected];
+    const process = player.largest.playback.process[selected];
     const [, label, allowed] = DEEDS.find(([name]) => name === what);
     if (!allowed.includes(process)) {
       this.#session.say("warn", [`${label}: node ${selected} is ${PROCESSES[process]} at this moment.`]);
@@ -62,7 +62,7 @@ export class NodePanel {
   /** The state at the moment that is shown. */
   draw() {
     const { selected, player, members } = this.#session;
-    const track = player.tracks[0];
+    const track = player.largest;
     const known = selected >= 0 && track && selected < track.playback.n;
     const process = known ? track.playback.process[selected] : -1;
     this.#buttons.forEach((button, i) => {
@@ -78,8 +78,8 @@ export class NodePanel {
   }
 
   #choose(text) {
-    const most = this.#session.settings[0].n - 1;
-    const value = text.trim() === "" ? -1 : Number(text);
+    const most = this.#session.player.largest.settings.n - 1;
+    const value = text.trim() === "" ? -1 : parseNumber(text);
     const bad = !Number.isInteger(value) || value < -1 || value > most;
     if (bad) {
       byId("node-number").setAttribute("aria-invalid", "true");

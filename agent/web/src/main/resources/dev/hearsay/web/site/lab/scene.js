@@ -28,7 +28,7 @@ export function showScene(name, draw) {
   const inputs = [...form.elements];
   const engine = Engine.start();
   let redraw = () => {};
-  let running = 0;
+  let latest = 0;
 
   function readLink() {
     const link = new URLSearchParams(location.hash.slice(1));
@@ -44,27 +44,31 @@ export function showScene(name, draw) {
     return Object.fromEntries(inputs.map((input) => [input.name, input.valueAsNumber]));
   }
 
-  function countRuns(change) {
-    running += change;
-    byId("working").hidden = running === 0;
-    byId("scene").classList.toggle("working", running > 0);
+  function show(working, problem) {
+    byId("working").hidden = !working;
+    byId("scene").classList.toggle("working", working || problem !== "");
+    setText(byId("problem"), problem);
+    byId("problem").hidden = !problem;
   }
 
+  /** Only the run of the latest settings may change the page. */
   async function run() {
-    let problem = "";
+    const mine = ++latest;
     pointLanguages(location.hash.slice(1));
-    countRuns(1);
+    show(true, "");
     try {
       const settings = readLink();
       const scene = await (await engine).scene(name, Object.values(settings));
-      redraw = () => draw(scene, settings);
-      redraw();
+      if (mine === latest) {
+        redraw = () => draw(scene, settings);
+        redraw();
+        show(false, "");
+      }
     } catch (e) {
-      problem = e.message;
+      if (mine === latest) {
+        show(false, e.message);
+      }
     }
-    countRuns(-1);
-    setText(byId("problem"), problem);
-    byId("problem").hidden = !problem;
   }
 
   fillBar();

@@ -1,7 +1,7 @@
 /** The form of the settings, made from what the engine says about them. One column for A, and one for B if two are compared. */
 import { byId, el } from "../common/dom.js";
 import { isCluster } from "./session.js";
-import { number } from "./words.js";
+import { number, parseNumber } from "./words.js";
 
 const SIDES = ["a", "b"];
 /** Steps of a slider; those of wide ranges are even in the logarithm. */
@@ -167,7 +167,7 @@ export function valueOf(spec, text, protocol) {
   if (spec.type === "choice") {
     return spec.choices.includes(text) ? { value: text } : { rule: `must be one of ${spec.choices.join(", ")}` };
   }
-  const value = text === "" ? NaN : Number(text);
+  const value = parseNumber(text);
   const whole = spec.type !== "int" || Number.isInteger(value);
   if (!Number.isFinite(value) || !whole || value < spec.min || value > mostOf(spec, protocol)) {
     const kind = spec.type === "int" ? "a whole number" : "a number";

@@ -16,7 +16,7 @@ export function shareWith(session) {
   const button = byId("copy-link");
   button.addEventListener("click", async () => {
     if (!session.linkIsComplete) {
-      session.say("warn", ["The actions name too many nodes for a link: it carries settings and seed only. The scenario file has all."]);
+      session.say("warn", ["There are too many actions or nodes for a link: it carries settings and seed only. The scenario file has all."]);
       await copy(location.href);
       return;
     }
@@ -37,7 +37,6 @@ async function openScenario(session) {
   byId("scenario-of").hidden = !two;
   byId("scenario-of-label").hidden = !two;
   byId("scenario-of").value = "0";
-  byId("scenario-said").textContent = "";
   await showScenario(session);
   byId("scenario").showModal();
   byId("scenario-text").setSelectionRange(0, 0);
@@ -47,16 +46,17 @@ async function openScenario(session) {
 async function showScenario(session) {
   const link = byId("scenario-download");
   URL.revokeObjectURL(link.href);
+  byId("scenario-said").textContent = "";
   try {
     // The side's own actions, which leave out the nodes that only the other side has.
-    const { settings, actions, refused } = session.player.tracks[Number(byId("scenario-of").value)];
-    const text = await session.engine.scenario(settings, actions.filter((action) => !refused.some((one) => one.action === action)));
+    const { settings, actions } = session.player.tracks[Number(byId("scenario-of").value)];
+    const text = await session.engine.scenario(settings, actions);
     byId("scenario-text").value = text;
     link.href = URL.createObjectURL(new Blob([text], { type: "application/yaml" }));
-    link.hidden = false;
+    link.hidden = byId("scenario-copy").hidden = false;
   } catch (e) {
     byId("scenario-text").value = "";
     byId("scenario-said").textContent = e.message;
-    link.hidden = true;
+    link.hidden = byId("scenario-copy").hidden = true;
   }
 }

@@ -7,6 +7,11 @@ export function number(value) {
   return GROUPED.format(value);
 }
 
+/** Reads a number, also in the form that `number` writes. NaN if the text is none. */
+export function parseNumber(text) {
+  return text.trim() === "" ? NaN : Number(/^\s*[1-9]\d{0,2}(,\d{3})+\s*$/.test(text) ? text.replaceAll(",", "") : text);
+}
+
 /** 850 ms, 1.40 s, 2 min 5 s: virtual time. */
 export function time(ms) {
   if (ms < 1000) {
