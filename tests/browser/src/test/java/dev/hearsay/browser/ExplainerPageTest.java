@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.openqa.selenium.Keys;
 
 /** The explainer, as {@code hearsay lab --export} writes it, behind any web server. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -153,6 +154,10 @@ class ExplainerPageTest {
         browser.says("#membership-status", "Member L never objected. All 15 others");
         assertEquals("15", read("membership", "failing"));
         browser.click("#membership [data-control=long]").says("#membership-status", "but it has rejoined");
+        for (int i = 0; i < 3; i++) {
+            browser.click("#membership [data-control=freeze]").says("#membership-status", "answers no ping");
+            browser.says("#membership-status", "objected in time");
+        }
     }
 
     @Test
@@ -237,21 +242,51 @@ class ExplainerPageTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1366, 768, false", "390, 844, true"})
-    void theTourPlaysByItselfToItsEnd(int width, int height, boolean calm) throws IOException {
-        browser.calm(calm).size(width, height).open(server.page("index.html?lang=en"));
-        browser.click("#autoplay").says("#autoplay", "Stop");
+    @CsvSource({"1366, 768, false, en", "390, 844, true, ru"})
+    void theTourPlaysByItselfToItsEnd(int width, int height, boolean calm, String language) throws IOException {
+        browser.calm(calm).size(width, height).open(server.page("index.html?lang=" + language));
+        browser.click("#autoplay").find("#autoplay[data-playing]");
         for (String step : STEPS) {
             browser.until(step + " is over, and its result is in view", """
                     const { top, bottom } = document.querySelector(`#${arguments[0]}-status`).getBoundingClientRect();
                     return document.getElementById(arguments[0]).dataset.state === "done" && top > 0 && bottom < innerHeight""", step);
             browser.picture("tour-" + width + "-" + step);
+            browser.until(step + " has its text in view", """
+                    const { top, bottom } = document.querySelector(`#${arguments[0]} .words`).getBoundingClientRect();
+                    return top > 0 && bottom <= innerHeight""", step);
+            browser.picture("tour-" + width + "-" + step + "-text");
         }
         System.out.println("The tour took " + browser.run("return Math.round(performance.now() / 1000)") + " s");
-        browser.says("#autoplay", "Play all")
-                .until(
-                        "the doors are in view",
-                        "return document.querySelector('#door-lab').getBoundingClientRect().bottom < innerHeight");
+        browser.find("#autoplay:not([data-playing])");
+        browser.until(
+                "the doors are in view",
+                "return document.querySelector('#door-lab').getBoundingClientRect().bottom < innerHeight");
+    }
+
+    @Test
+    void theTourEndsAlthoughTheReaderHasLeftTheNetworkSplit() {
+        open("split");
+        browser.click("#split [data-control=cut]").says("#split-status", "The network is split");
+        browser.click("#split [data-control=addleft]").click("#autoplay").says("#autoplay", "Stop");
+        browser.says("#split-status", "All read 5").says("#autoplay", "Play all");
+    }
+
+    @Test
+    void theTourGoesOnAlthoughAnotherStepWasStillLoading() {
+        browser.calm(true).size(1280, 720).open(server.page("index.html?lang=en"));
+        browser.find("#autoplay");
+        browser.run("""
+                ["#membership [data-control=freeze]", "#few [data-control=follow]", "#autoplay"]
+                  .forEach((button) => document.querySelector(button).click())""");
+        browser.until("the second step runs", state("center") + " === 'running'");
+    }
+
+    @Test
+    void twoQuickArrowsGoTwoStepsAndAnUnknownLanguageIsIgnored() {
+        browser.size(1280, 800).open(server.page("index.html?lang=constructor"));
+        browser.find("[data-dot=few][aria-current]");
+        browser.find("body").sendKeys(Keys.ARROW_RIGHT, Keys.ARROW_RIGHT);
+        browser.find("[data-dot=rounds][aria-current]");
     }
 
     @Test

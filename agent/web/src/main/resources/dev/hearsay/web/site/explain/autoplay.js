@@ -4,6 +4,8 @@ import { text } from "./language.js";
 
 /** Time to read a step's result, ms. */
 const LINGER = 3000;
+/** Time to read one character of a step's text, ms: about 250 words a minute. */
+const READING = 40;
 
 /**
  * Returns the `button` that starts and stops it, and `playing`, which returns the step that it plays, or null.
@@ -18,6 +20,7 @@ export function autoplay({ steps, current, end, still }) {
   const changes = new MutationObserver(check);
   let playing = null;
   let timer = 0;
+  let began = 0;
 
   function start() {
     setText(button, text("page.stop"));
@@ -41,21 +44,35 @@ export function autoplay({ steps, current, end, still }) {
     forget();
     playing = step;
     reveal(step === steps[0] ? document.body : step.section);
-    step.play();
+    // From the beginning, because what the reader has done to the run may never end, such as a split.
+    step.restart();
+    began = performance.now();
     changes.observe(step.section, { attributeFilter: ["data-state"] });
   }
 
-  function reveal(element) {
-    element.scrollIntoView({ behavior: still ? "auto" : "smooth" });
+  function reveal(element, block = "start") {
+    element.scrollIntoView({ behavior: still ? "auto" : "smooth", block });
   }
 
   function check() {
     clearTimeout(timer);
     if (playing.state === "done") {
-      timer = setTimeout(advance, LINGER);
+      timer = setTimeout(read, LINGER);
     } else if (playing.state === "failed" || playing.state === "held") {
       stop();
     }
+  }
+
+  /** Leaves time for the step's text, and first scrolls to it if the window had no room for it beside the picture. */
+  function read() {
+    // The first step begins again by itself.
+    changes.disconnect();
+    const words = playing.section.querySelector(".words");
+    const hidden = words.getBoundingClientRect().bottom > innerHeight;
+    if (hidden) {
+      reveal(words, "center");
+    }
+    timer = setTimeout(advance, words.textContent.length * READING - (hidden ? 0 : performance.now() - began));
   }
 
   function advance() {

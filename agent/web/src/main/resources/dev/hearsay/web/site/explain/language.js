@@ -53,12 +53,12 @@ export function fill(root) {
 
 function choose() {
   const asked = new URLSearchParams(location.search).get("lang");
-  if (asked in TEXTS) {
+  if (Object.hasOwn(TEXTS, asked)) {
     remember(asked);
     return asked;
   }
   const kept = remembered();
-  if (kept in TEXTS) {
+  if (Object.hasOwn(TEXTS, kept)) {
     return kept;
   }
   const wanted = navigator.languages.map((tag) => tag.slice(0, 2).toLowerCase());

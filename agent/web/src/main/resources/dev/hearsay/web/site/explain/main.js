@@ -23,6 +23,8 @@ const still = matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 let current = null;
 let inView = null;
+/** The step to which an arrow key is scrolling. */
+let aimed = null;
 
 fillBar("tour.html");
 fill(document);
@@ -48,6 +50,7 @@ if (location.hash) {
 }
 watch();
 addEventListener("keydown", turn);
+addEventListener("scrollend", () => (aimed = null));
 
 /** The engine, once the texts have been painted: they come first. */
 async function startEngine() {
@@ -107,9 +110,9 @@ function arrive(step) {
   }
 }
 
-/** Makes that step the one that may run. */
+/** Makes that step the one that may run. A step that finishes loading for an earlier click must not take the turn from the tour. */
 function claim(step) {
-  if (current !== step) {
+  if (current !== step && (tour.playing() ?? step) === step) {
     current?.leave();
     current = step;
     step.take();
@@ -131,8 +134,9 @@ function turn(event) {
   if (by === undefined || modified || event.target.closest("input, select, textarea")) {
     return;
   }
-  const to = steps[steps.indexOf(current) + by];
+  const to = steps[steps.indexOf(aimed ?? current) + by];
   if (to) {
+    aimed = to;
     event.preventDefault();
     to.section.scrollIntoView({ behavior: still ? "auto" : "smooth" });
     byId(`${to.id}-title`).focus({ preventScroll: true });

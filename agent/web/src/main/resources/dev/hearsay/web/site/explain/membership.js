@@ -6,8 +6,10 @@ import { button } from "./controls.js";
 import { text } from "./language.js";
 
 const N = 16;
-/** How long a member freezes, virtual ms: long enough to be suspected, and shorter than a suspicion lasts. */
+/** How long a member freezes in the plot, virtual ms. With this seed it is suspected, and wakes before the suspicion ends. */
 const BRIEFLY = 4000;
+/** How long the reader's victim stays frozen once it is suspected. No fixed time would do, because members ping in random order. */
+const WHILE_SUSPECTED = 1200;
 /** Longer than a suspicion lasts. */
 const TOO_LONG = 12_000;
 /** Victims are taken around the ring in strides, so that each is another one. */
@@ -37,6 +39,8 @@ const OPINIONS = { [BELIEF.suspect]: { colour: "suspect", sign: "?" }, [BELIEF.f
 let victims = 0;
 /** The worst that others have thought of the victim of each incident: {suspected, failed}. */
 const worst = new WeakMap();
+/** The pauses until a suspicion whose end has been scheduled. */
+const ending = new WeakSet();
 
 export const membership = {
   id: "membership",
@@ -50,10 +54,18 @@ export const membership = {
   }),
   plot: [freezing(3, 1500, BRIEFLY), [{ at: 8500, do: "crash", nodes: [11] }]],
   controls: (step) => [
-    button("membership.freeze", () => harm(step, (victim, at) => freezing(victim, at, BRIEFLY)), "primary"),
+    button("membership.freeze", () => harm(step, (victim) => [{ do: "pause", nodes: [victim], untilSuspected: true }]), "primary"),
     button("membership.long", () => harm(step, (victim, at) => freezing(victim, at, TOO_LONG))),
     button("membership.crash", () => harm(step, (victim) => [{ do: "crash", nodes: [victim] }])),
   ],
+  react({ actions, playback, now, present }, act) {
+    for (const pause of actions.filter((action) => action.untilSuspected && action.at <= now && !ending.has(action))) {
+      if (playback.suspecting[pause.nodes[0]] + playback.failing[pause.nodes[0]] > 0) {
+        ending.add(pause);
+        act({ at: present + WHILE_SUSPECTED, do: "resume", nodes: pause.nodes });
+      }
+    }
+  },
   paint(context, stage, show) {
     const { phase, victim } = incident(show);
     const { playback, now } = show;

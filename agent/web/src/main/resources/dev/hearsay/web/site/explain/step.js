@@ -1,8 +1,9 @@
 /**
  * How a step behaves: it begins when it comes into view, stands still when it goes, and says what is so.
  *
- * Each step is a file in this folder with its `runs`, controls, automatic actions (`plot`) and `tell`, which describes the moment
- * shown. Texts are in text.en.js and text.ru.js, with the same keys in the same order. Browser tests rely on data-state, data-role,
+ * Each step is a file in this folder with its `runs`, controls, automatic actions (`plot`, or `react` for those that depend on the
+ * picture) and `tell`, which describes the moment shown.
+ * Texts are in text.en.js and text.ru.js, with the same keys in the same order. Browser tests rely on data-state, data-role,
  * data-figure and data-control.
  */
 import { setText } from "../common/dom.js";
@@ -93,16 +94,6 @@ export class Step {
     }
   }
 
-  /** Runs the step to its end: on from where it stands, or from the beginning if it has ended. */
-  play() {
-    this.#claim(this);
-    if (["running", "held", "halted"].includes(this.state)) {
-      this.#go();
-    } else if (this.state !== "loading") {
-      this.restart();
-    }
-  }
-
   /** Another step is in view now. */
   leave() {
     this.#visible = false;
@@ -169,8 +160,11 @@ export class Step {
   #pressed() {
     if (this.state === "running") {
       this.#stop("held");
-    } else {
-      this.play();
+    } else if (["held", "halted"].includes(this.state)) {
+      this.#claim(this);
+      this.#go();
+    } else if (this.state !== "loading") {
+      this.restart();
     }
   }
 
@@ -208,6 +202,7 @@ export class Step {
       return;
     }
     this.#unfold();
+    this.#scene.react?.(this.show, (action) => this.#apply([action]));
     const pending = this.#plot.length + this.#applying > 0 || this.show.actions?.some(({ at }) => at > this.show.now);
     if ((over && !pending) || this.show.ended) {
       this.#stop("done");
