@@ -111,7 +111,8 @@ class SameRunTest {
         Scenario scenario =
                 ScenarioFile.read("lab.yaml", text.replace("cluster: {", "cluster: {watch: n" + node + ", "));
         Duration end = Duration.ofMillis(STEPS * STEP_MILLIS);
-        RunResult result = ScenarioRun.replay(scenario, scenario.seed(), new TraceOptions(end, end, List.of()), _ -> {});
+        RunResult result =
+                ScenarioRun.replay(scenario, scenario.seed(), new TraceOptions(end, end, List.of()), _ -> {});
         assertEquals(Optional.empty(), result.violation(), text);
         List<Integer> states = running();
         for (Incident incident : result.story()) {
