@@ -36,7 +36,8 @@ final class FlowDelivery {
 
     /** Measures, and prints the table row by row. */
     static void run() throws IOException, InterruptedException {
-        int[] rates = Arrays.stream(System.getProperty("rates", "10,50,200,1000").split(",", -1))
+        int[] rates = Arrays.stream(
+                        System.getProperty("rates", "10,50,200,1000").split(",", -1))
                 .mapToInt(Integer::parseInt)
                 .toArray();
         int rounds = Integer.parseInt(System.getProperty("rounds", "3"));
@@ -98,7 +99,8 @@ final class FlowDelivery {
             row.append(" | ").append(times.containsKey(system) ? cell(times.get(system)) : "");
         }
         double ours = Spread.of(requireNonNull(times.get(HEARSAY))).median();
-        double theirs = Spread.of(requireNonNull(times.get(contenders(flow.carrier()).get(1))))
+        double theirs = Spread.of(
+                        requireNonNull(times.get(contenders(flow.carrier()).get(1))))
                 .median();
         System.out.println(row.append(String.format(Locale.ROOT, " | %.2f |", ours / theirs)));
     }
@@ -112,7 +114,10 @@ final class FlowDelivery {
 
     private List<Double> turn(PeerSystem system, Flow flow) throws IOException {
         Process stopwatch = requireNonNull(stopwatches.get(system));
-        stopwatch.outputWriter(StandardCharsets.UTF_8).append(flow.line() + "\n").flush();
+        stopwatch
+                .outputWriter(StandardCharsets.UTF_8)
+                .append(flow.line() + "\n")
+                .flush();
         return Arrays.stream(IsolatedTrial.readLine(stopwatch).split(" ", -1))
                 .map(Double::valueOf)
                 .toList();

@@ -47,7 +47,10 @@ final class SeedTableConfiguration {
     static final class Wanted extends DeployedCondition {
         @Override
         boolean isWanted(Environment environment) {
-            return Binder.get(environment).bind("hearsay.seeds", Bindable.listOf(String.class)).orElse(List.of()).stream()
+            return Binder.get(environment)
+                    .bind("hearsay.seeds", Bindable.listOf(String.class))
+                    .orElse(List.of())
+                    .stream()
                     .anyMatch(SeedTableConfiguration::namesTable);
         }
     }

@@ -113,7 +113,8 @@ class KeepAliveTest {
     }
 
     private Thread keeper() {
-        List<Thread> own = keepers().stream().filter(each -> !others.contains(each)).toList();
+        List<Thread> own =
+                keepers().stream().filter(each -> !others.contains(each)).toList();
         assertThat(own).hasSize(1);
         return own.getFirst();
     }
@@ -138,7 +139,7 @@ class KeepAliveTest {
                     ApplicationRunner.class, () -> _ -> started = runner.apply(context.getBean(Cluster.class)));
         });
         // The random tests have a system property of that name.
-        return application.run(
-                Stream.concat(Stream.of("--hearsay.seeds="), Stream.of(arguments)).toArray(String[]::new));
+        return application.run(Stream.concat(Stream.of("--hearsay.seeds="), Stream.of(arguments))
+                .toArray(String[]::new));
     }
 }

@@ -40,9 +40,13 @@ class BeyondLoopbackTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"127.0.0.1, AUTO, false", "192.0.2.1, AUTO, true", "192.0.2.1, MAJORITY, true", "192.0.2.1, ALWAYS, false"})
-    void startWithoutSeedsListensForItsCluster(String advertised, Bootstrap mode, boolean listens)
-            throws Exception {
+    @CsvSource({
+        "127.0.0.1, AUTO, false",
+        "192.0.2.1, AUTO, true",
+        "192.0.2.1, MAJORITY, true",
+        "192.0.2.1, ALWAYS, false"
+    })
+    void startWithoutSeedsListensForItsCluster(String advertised, Bootstrap mode, boolean listens) throws Exception {
         Cluster member = nodes.start(member(advertised).bootstrap(mode));
 
         assertEquals(listens, member.feature(NodeLifecycle.class).hasSearched());

@@ -90,8 +90,7 @@ public abstract class ClusterFacade implements Cluster {
         Bytes content = Bytes.of(requireNonNull(payload, "payload is null"));
         Promises promises = context().promises();
         return promises.reported(
-                "sending a user event",
-                promises.attempt(name.length() + payload.length, (node, now, out) -> {
+                "sending a user event", promises.attempt(name.length() + payload.length, (node, now, out) -> {
                     if (!node.fire(name, content, coalesce, now, out) && eventsOverBudget.pass(now)) {
                         log.warn(
                                 "member '{}' sends more than {} MiB of user events a second, to all members together."

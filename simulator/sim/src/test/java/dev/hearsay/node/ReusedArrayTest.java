@@ -61,7 +61,9 @@ class ReusedArrayTest implements OneSeed {
     @Test
     void set() {
         callAll(one.state().set("s", codec)::add);
-        assertEquals(VALUES, VALUES.stream().filter(other.state().set("s", codec)::contains).toList());
+        assertEquals(
+                VALUES,
+                VALUES.stream().filter(other.state().set("s", codec)::contains).toList());
     }
 
     @Test

@@ -176,7 +176,11 @@ class DashboardEditsTest extends DashboardFixture {
             go("#/state/" + type + "/doomed").says("#entries-title", type);
             browser.click(type.equals("counter") ? "[data-action=delete]" : "#entries-clear");
             browser.click("[data-action=dialog-confirm]").says("#entries-problem", "Deleted the " + type + " 'doomed'");
-            assertEquals(0, read(type + "s/doomed").get(type.equals("counter") ? "value" : "size").asInt());
+            assertEquals(
+                    0,
+                    read(type + "s/doomed")
+                            .get(type.equals("counter") ? "value" : "size")
+                            .asInt());
         }
         go("#/state/map/hearsay.board%2Ftasks").says("#entries-form", "Hearsay keeps this map for itself");
     }

@@ -142,8 +142,8 @@ class ValuesTest {
     /** One run of this class has only Jackson 2. */
     private static <V> List<Codec<V>> codecs(ApplicationContext context, Class<V> type) {
         boolean jackson3 = ClassUtils.isPresent(JACKSON_3, null);
-        Object mapper = context.getBean(
-                ClassUtils.resolveClassName(jackson3 ? JACKSON_3 : "com.fasterxml.jackson.databind.ObjectMapper", null));
+        Object mapper = context.getBean(ClassUtils.resolveClassName(
+                jackson3 ? JACKSON_3 : "com.fasterxml.jackson.databind.ObjectMapper", null));
         List<Codec<V>> codecs = new ArrayList<>();
         codecs.add(context.getBean(HearsayCodecs.class).of(type));
         codecs.add(Codec.json(mapper, type));

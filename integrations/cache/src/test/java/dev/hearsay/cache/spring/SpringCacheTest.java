@@ -275,9 +275,13 @@ class SpringCacheTest {
         return switch (kind) {
             case "event" -> after(member.onUserEvent(_ -> work.run()), _ -> member.event(kind, new byte[0]));
             case "topic" ->
-                after(member.topic(kind).subscribe(_ -> work.run()), _ -> member.topic(kind).publish(new byte[0]));
+                after(
+                        member.topic(kind).subscribe(_ -> work.run()),
+                        _ -> member.topic(kind).publish(new byte[0]));
             case "request" ->
-                after(member.onRequest(type, _ -> reply.get()), _ -> member.request(member.self().name(), type, ""));
+                after(
+                        member.onRequest(type, _ -> reply.get()),
+                        _ -> member.request(member.self().name(), type, ""));
             case "entity" ->
                 after(
                         member.entities(kind, key -> key)

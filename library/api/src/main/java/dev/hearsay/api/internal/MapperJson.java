@@ -84,7 +84,8 @@ public final class MapperJson {
         Calls known = calls;
         if (known == null) {
             try {
-                Object javaType = mapperType.getMethod("constructType", Type.class).invoke(mapper, type);
+                Object javaType =
+                        mapperType.getMethod("constructType", Type.class).invoke(mapper, type);
                 // The class of a List<Event> does not show that its elements need their type's name.
                 Object writer = SealedTypes.check(mapper, javaType).hasTaggedArgument(javaType)
                         ? call(mapper, "writerFor", javaType)
@@ -108,7 +109,8 @@ public final class MapperJson {
         for (String check : ignoredChecks) {
             reader = without(reader, "DeserializationFeature", check);
         }
-        // Jackson would move each time to UTC, and so to another date. A zone that the application has set is its choice.
+        // Jackson would move each time to UTC, and so to another date. A zone that the application has set is its
+        // choice.
         return (boolean) call(call(reader, "getConfig"), "hasExplicitTimeZone")
                 ? reader
                 : without(

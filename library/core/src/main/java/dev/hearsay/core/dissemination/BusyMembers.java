@@ -76,7 +76,8 @@ public final class BusyMembers {
 
     /** Answers mail with a notice, if this node has just been late. */
     public void onMail(Address from, long now, Outbox out) {
-        Member sender = isRecent(lateAt, node.name(), SECOND, now) ? node.table().find(from) : null;
+        Member sender =
+                isRecent(lateAt, node.name(), SECOND, now) ? node.table().find(from) : null;
         long repeat = Math.min(node.table().live(), Dissemination.SMALL_POOL) * SECOND / NOTICES_PER_SECOND;
         if (sender != null && sendsNotices(sender) && !isRecent(toldAt, sender.name(), repeat, now)) {
             note(toldAt, sender, now);

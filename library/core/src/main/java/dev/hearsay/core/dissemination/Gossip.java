@@ -167,7 +167,8 @@ public final class Gossip {
      * reaches the members that this misses.
      */
     public void mail(Message message, Outbox out) {
-        for (Member member : Sampling.pickLive(table, MAIL, random, m -> !m.name().equals(self))) {
+        for (Member member :
+                Sampling.pickLive(table, MAIL, random, m -> !m.name().equals(self))) {
             sendTo(member, List.of(message), out);
         }
     }

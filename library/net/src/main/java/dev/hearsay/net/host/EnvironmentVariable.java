@@ -60,7 +60,8 @@ public record EnvironmentVariable(Kind kind, String name, String value) {
     /** Returns a warning for each variable that is one letter away from a setting. */
     public static List<String> mistyped(Map<String, String> environment) {
         List<String> unread = environment.keySet().stream()
-                .filter(name -> name.startsWith(PREFIX) && Stream.of(Kind.values()).noneMatch(kind -> kind.matches(name)))
+                .filter(name ->
+                        name.startsWith(PREFIX) && Stream.of(Kind.values()).noneMatch(kind -> kind.matches(name)))
                 .toList();
         return MistypedVariables.warnings(
                 unread,

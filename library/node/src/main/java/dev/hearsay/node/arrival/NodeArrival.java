@@ -118,7 +118,11 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
     private void onStep(Evidence known, Readiness readiness) {
         // Members without files that start together take a cluster's id only after this step.
         if (readiness.step() == Readiness.Step.BOOTSTRAP
-                && !context.feature(NodeSharedState.class).lineage().stored().ids().isEmpty()
+                && !context.feature(NodeSharedState.class)
+                        .lineage()
+                        .stored()
+                        .ids()
+                        .isEmpty()
                 && !isBlank()) {
             notBack.clear();
             joins.outcomes().stream().filter(seed -> !seed.hasAnswered()).forEach(notBack::add);
@@ -184,7 +188,8 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
             checkup.note(
                     "seeds_not_back",
                     "it has bootstrapped from state files without these seeds, which may have newer data: "
-                            + BootstrapRule.some(notBack.stream().map(SeedOutcome::label).toList()),
+                            + BootstrapRule.some(
+                                    notBack.stream().map(SeedOutcome::label).toList()),
                     SilentMembers.ifStopped("start it with its state file, or remove it from the seeds"));
         }
     }
@@ -226,7 +231,8 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
         }
         for (Event event : events) {
             if (event instanceof Event.MemberJoined back) {
-                notBack.removeIf(seed -> seed.key().equals(back.member().address().toString()));
+                notBack.removeIf(
+                        seed -> seed.key().equals(back.member().address().toString()));
             }
         }
     }

@@ -241,8 +241,8 @@ final class Search {
         List<SeedOutcome> counted = origin == Origin.SNAPSHOT ? joins.rememberedOutcomes() : joins.completeOutcomes();
         boolean hasFile = lineage.hasClusterFile();
         // Behind a ready name, the platform knows better than the file whether a closed port hides a running member.
-        SeedCount seeds = SeedCount.of(
-                counted, seed -> rounds.listsNobodyAsReady(seed) || (hasFile && !Seed.hasReadyName(seed)));
+        SeedCount seeds =
+                SeedCount.of(counted, seed -> rounds.listsNobodyAsReady(seed) || (hasFile && !Seed.hasReadyName(seed)));
         List<String> deadEnds = hasFile ? List.of() : survey.lackingMajority();
         long since = majorityAt == null ? now : majorityAt;
         majorityAt = seeds.isMajorityDespite(deadEnds.size()) ? since : null;

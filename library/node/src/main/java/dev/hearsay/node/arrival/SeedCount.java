@@ -52,7 +52,8 @@ record SeedCount(
                     .toList();
             hasSelf |= SeedOutcome.has(fresh, SeedAnswer.SELF);
             hosts += countHosts(fresh);
-            answered += countHosts(fresh.stream().filter(SeedOutcome::hasAnswered).toList());
+            answered +=
+                    countHosts(fresh.stream().filter(SeedOutcome::hasAnswered).toList());
             known += countHosts(fresh.stream()
                     .filter(each -> each.hasAnswered()
                             || (each.kind() == SeedAnswer.PORT_CLOSED
@@ -109,7 +110,10 @@ record SeedCount(
     private static List<String> silentAddresses(List<SeedOutcome> seed) {
         return countHosts(seed.stream().filter(each -> !isSilent(each)).toList()) == countHosts(seed)
                 ? List.of()
-                : seed.stream().filter(SeedCount::isSilent).map(SeedOutcome::key).toList();
+                : seed.stream()
+                        .filter(SeedCount::isSilent)
+                        .map(SeedOutcome::key)
+                        .toList();
     }
 
     /** A dual-stack host has an address in both families, so the larger family of a name counts. */

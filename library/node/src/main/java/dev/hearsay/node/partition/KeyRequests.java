@@ -2,7 +2,6 @@ package dev.hearsay.node.partition;
 
 import static dev.hearsay.wire.binary.Width.U16;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.internal.Encoding;
 import dev.hearsay.api.message.HandlerFailedException;

@@ -304,7 +304,8 @@ final class PartitionHandoff {
         transfers.cancel();
         clock.cancel(Timer.Kind.RETRY);
         for (Slot slot : slots.all()) {
-            if (!(phase instanceof Stopped) && slot.source().filter(peers::isRunning).isPresent()) {
+            if (!(phase instanceof Stopped)
+                    && slot.source().filter(peers::isRunning).isPresent()) {
                 continue;
             }
             slot.cancel();
@@ -623,7 +624,8 @@ final class PartitionHandoff {
     int unsettled() {
         return switch (phase) {
             case Running _, Leaving _ -> 0;
-            case Stranded _ -> (int) slots.all().stream().filter(Slot::mayHaveData).count();
+            case Stranded _ ->
+                (int) slots.all().stream().filter(Slot::mayHaveData).count();
             case Stopped _ -> slots.all().size();
         };
     }

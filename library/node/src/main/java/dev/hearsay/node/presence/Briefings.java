@@ -70,7 +70,8 @@ final class Briefings {
         context.loop().command(() -> {
             List<Absentee> all = content();
             if (!all.isEmpty()) {
-                var request = Absentee.REQUEST.withTimeout(context.setup().messages().timeout());
+                var request =
+                        Absentee.REQUEST.withTimeout(context.setup().messages().timeout());
                 byte[] payload = Absentee.encode(all);
                 for (String member : members) {
                     var _ = context.request(member, request, payload);

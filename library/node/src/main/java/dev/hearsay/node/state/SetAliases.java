@@ -153,7 +153,10 @@ final class SetAliases implements PublishedEntries.SetFollower {
             Bytes present = element.presentForm();
             List<Bytes> known = forms.getOrDefault(element, present == null ? List.of() : List.of(present));
             if (!known.contains(stored)) {
-                forms.put(element, List.copyOf(Stream.concat(known.stream(), Stream.of(stored)).toList()));
+                forms.put(
+                        element,
+                        List.copyOf(
+                                Stream.concat(known.stream(), Stream.of(stored)).toList()));
                 kept = forms.size();
                 if (!known.isEmpty()) {
                     ambiguous.add(element);

@@ -247,7 +247,8 @@ public final class StateWriter {
         String map = switch (write) {
             case Write.MapPut put -> put.map();
             case Write.MapRemove remove -> remove.map();
-            case Write.Delete(Entry version) when version.id().kind() == StateKind.MAP -> version.id().collection();
+            case Write.Delete(Entry version)
+            when version.id().kind() == StateKind.MAP -> version.id().collection();
             default -> null;
         };
         return map != null && !ReservedMaps.contains(EntryId.first(StateKind.MAP, map));

@@ -64,7 +64,8 @@ final class RandomScript {
         while (true) {
             Script script = new RandomScript(dice, kind).script();
             script = script.with(Setup.draw(script), List.of());
-            if (cutsWhatItShould(script) && off.matching(script, Effect.NOT_DRAWN).isEmpty()) {
+            if (cutsWhatItShould(script)
+                    && off.matching(script, Effect.NOT_DRAWN).isEmpty()) {
                 script = harden(script, off);
                 return script.with(script.setup(), off.matching(script, Effect.WAIVES_CHECK));
             }

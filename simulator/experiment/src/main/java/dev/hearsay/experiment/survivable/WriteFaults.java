@@ -49,15 +49,14 @@ final class WriteFaults {
             case HUNG_DISK -> slowDown(Duration.ofMillis(fault.lasts()));
             case SLOW_MEMBER -> slowDown(PROMPT.multipliedBy(2));
             default ->
-                serving()
-                        .filter(replica -> replica.machine() == fault.victim())
-                        .forEach(this::cutOffWithLease);
+                serving().filter(replica -> replica.machine() == fault.victim()).forEach(this::cutOffWithLease);
         }
     }
 
     void end() {
         if (active && fault.kind().needsDisks()) {
-            clusters.delaySaves(fault.victim(), Duration.ofMillis(world.script().setup().saveMillis()));
+            clusters.delaySaves(
+                    fault.victim(), Duration.ofMillis(world.script().setup().saveMillis()));
         }
         active = false;
     }

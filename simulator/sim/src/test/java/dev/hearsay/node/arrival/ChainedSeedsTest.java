@@ -34,7 +34,8 @@ class ChainedSeedsTest implements OneSeed {
             """)
     void membersThatStartLastFirstFormOneCluster(String seeds, int secondsApart, boolean machinesAreOff) {
         String[] seedsOf = seeds.split(" ", -1);
-        Deployment deployment = new Deployment(SimulatedClusters.of(seedsOf.length).seed(seed()), Bootstrap.AUTO);
+        Deployment deployment =
+                new Deployment(SimulatedClusters.of(seedsOf.length).seed(seed()), Bootstrap.AUTO);
         if (machinesAreOff) {
             IntStream.range(0, seedsOf.length)
                     .forEach(machine -> deployment.start(machine, "nowhere").powerOff(machine));

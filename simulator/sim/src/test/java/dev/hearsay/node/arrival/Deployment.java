@@ -148,13 +148,14 @@ final class Deployment {
     void assertOneClusterOf(Set<Integer> machines, String story) {
         List<String> waits = machines.stream()
                 .filter(machine -> !ready.contains(machine))
-                .map(machine ->
-                        "n" + machine + ": " + clusters.cluster(machine).lifecycle().reason())
+                .map(machine -> "n" + machine + ": "
+                        + clusters.cluster(machine).lifecycle().reason())
                 .toList();
         assertEquals(machines, ready, () -> "a start never ends, or ends too soon: " + story + waits);
         for (int machine : machines) {
             assertEquals(flag, flags(machine).get("flag"), () -> "the data is lost: " + story);
-            assertEquals(machines.size(), clusters.cluster(machine).liveMembers().size(), () -> "apart: " + story);
+            assertEquals(
+                    machines.size(), clusters.cluster(machine).liveMembers().size(), () -> "apart: " + story);
         }
     }
 

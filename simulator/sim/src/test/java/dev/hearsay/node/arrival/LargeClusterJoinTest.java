@@ -33,7 +33,8 @@ class LargeClusterJoinTest implements OneSeed {
 
     /** Starts a cluster of the first machines, and leaves the others stopped. */
     private SimulatedClusters cluster(int members, int machines, boolean tcp) {
-        SimulatedClusters sim = SimulatedClusters.of(machines).seed(seed()).bootstrapWaits().start();
+        SimulatedClusters sim =
+                SimulatedClusters.of(machines).seed(seed()).bootstrapWaits().start();
         if (tcp) {
             sim.simulation().tcp().enable(false);
         }

@@ -102,10 +102,22 @@ class SignsOfAClusterTest implements OneSeed {
     static Stream<Return> returns() {
         return Stream.of(
                 new Return("one seed", READY, WAITS, d -> d.start(0, THREE)),
-                new Return("one seed, and a machine is off", WAITS, WAITS, d -> off(d, 1).start(0, THREE)),
-                new Return("one seed, which is cut off", WAITS, WAITS, d -> d.isolate(0).start(0, THREE)),
+                new Return(
+                        "one seed, and a machine is off",
+                        WAITS,
+                        WAITS,
+                        d -> off(d, 1).start(0, THREE)),
+                new Return(
+                        "one seed, which is cut off",
+                        WAITS,
+                        WAITS,
+                        d -> d.isolate(0).start(0, THREE)),
                 new Return("one seed, with other seeds", WAITS, WAITS, d -> d.start(0, "n0,n1,n2")),
-                new Return("one seed with a stale key", WAITS, WAITS, d -> stale(d, 0).start(1, THREE)),
+                new Return(
+                        "one seed with a stale key",
+                        WAITS,
+                        WAITS,
+                        d -> stale(d, 0).start(1, THREE)),
                 new Return("two seeds and a stale key", READY, WAITS, d -> twoSeeds(stale(d, 2))),
                 new Return("the same, and a member without a file", READY, WAITS, d -> {
                     d.clusters.restoreStore(3, StoreCopy.EMPTY);
@@ -163,7 +175,8 @@ class SignsOfAClusterTest implements OneSeed {
             }
             row.steps.accept(site.after(30));
 
-            assertEquals(keepsFiles ? row.withFiles : row.without, site.after(90).outcome(), "files: " + keepsFiles);
+            assertEquals(
+                    keepsFiles ? row.withFiles : row.without, site.after(90).outcome(), "files: " + keepsFiles);
         }
     }
 
@@ -184,7 +197,9 @@ class SignsOfAClusterTest implements OneSeed {
         String first = "host1 (" + site.clusters.address(1) + ")";
         String second = "host2 (" + site.clusters.address(2) + ")";
         assertEquals(List.of("newer data: " + first + ", " + second), seedsNotBack(site));
-        assertEquals(List.of("newer data: " + second), seedsNotBack(site.start(1, THREE).after(90)));
+        assertEquals(
+                List.of("newer data: " + second),
+                seedsNotBack(site.start(1, THREE).after(90)));
         assertEquals(List.of("newer data: " + second), seedsNotBack(site.stop(1).after(90)));
     }
 

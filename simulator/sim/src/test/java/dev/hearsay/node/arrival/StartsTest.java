@@ -92,7 +92,8 @@ class StartsTest implements OneSeed {
 
     @Test
     void majorityWaitsWhileASeedCannotBeLookedUp() {
-        SimulatedClusters clusters = SimulatedClusters.of(3).seed(seed()).bootstrapWaits().start();
+        SimulatedClusters clusters =
+                SimulatedClusters.of(3).seed(seed()).bootstrapWaits().start();
         for (int machine = 0; machine < 2; machine++) {
             clusters.failLookups(machine, true);
             clusters.cluster(machine).seeds(Seeds.of(clusters.address(0), clusters.address(1), "n2"));
@@ -103,8 +104,12 @@ class StartsTest implements OneSeed {
 
     @Test
     void singleJoinCountsItsAddressesUnlessItFails() {
-        SimulatedClusters clusters =
-                SimulatedClusters.of(4).seed(seed()).bootstrapWaits().start().crash(2).crash(3);
+        SimulatedClusters clusters = SimulatedClusters.of(4)
+                .seed(seed())
+                .bootstrapWaits()
+                .start()
+                .crash(2)
+                .crash(3);
         var _ = clusters.cluster(0).join("n0", "n2", "n3");
         var _ = clusters.cluster(1).join("n2", "n3");
         clusters.run(Duration.ofMinutes(10));

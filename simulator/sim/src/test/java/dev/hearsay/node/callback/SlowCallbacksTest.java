@@ -21,8 +21,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class SlowCallbacksTest implements OneSeed {
-    private final SimulatedClusters clusters =
-            SimulatedClusters.of(3).seed(seed()).together().voters(0, 1, 2).callbackThreads().start();
+    private final SimulatedClusters clusters = SimulatedClusters.of(3)
+            .seed(seed())
+            .together()
+            .voters(0, 1, 2)
+            .callbackThreads()
+            .start();
     private final List<Long> seconds = new ArrayList<>();
 
     @AfterEach

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DoctorTest implements OneSeed {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    private final SimulatedClustersBuilder three = SimulatedClusters.of(3).seed(seed()).together();
+    private final SimulatedClustersBuilder three =
+            SimulatedClusters.of(3).seed(seed()).together();
 
     private static PoolReport examine(SimulatedClusters pool) {
         return pool.run(MINUTE).await(pool.cluster(1).conditions().examinePool(), MINUTE);

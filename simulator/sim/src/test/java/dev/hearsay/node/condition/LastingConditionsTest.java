@@ -88,7 +88,8 @@ class LastingConditionsTest implements OneSeed {
 
     @Test
     void aWrongClockStaysReportedWhileNoOtherCanBeCompared() {
-        try (SimulatedClusters pool = SimulatedClusters.of(3).seed(seed()).together().start()) {
+        try (SimulatedClusters pool =
+                SimulatedClusters.of(3).seed(seed()).together().start()) {
             pool.await(pool.cluster(1).state().map("m", Codec.TEXT).put("k", "v"), ofSeconds(1));
             pool.setClock(0, ofHours(-3)).await(() -> conditions(pool, 0).contains("clock_off"), ofMinutes(2));
 

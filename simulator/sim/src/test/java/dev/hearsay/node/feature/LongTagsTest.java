@@ -39,7 +39,11 @@ class LongTagsTest implements OneSeed {
     void nonVoterWithTheLongestTagsAnnouncesEverything() {
         assertThrows(
                 IllegalArgumentException.class,
-                () -> SimulatedClusters.of(2).seed(seed()).voters(0).tags(node -> tags(474)).start());
+                () -> SimulatedClusters.of(2)
+                        .seed(seed())
+                        .voters(0)
+                        .tags(node -> tags(474))
+                        .start());
         try (var pool = SimulatedClusters.of(2)
                 .seed(seed())
                 .voters(0)
@@ -103,7 +107,8 @@ class LongTagsTest implements OneSeed {
     @CsvSource({"true", "false"})
     void mapThatHasNoRoomIsRefused(boolean amongHolders) {
         int bytes = longestTags(1, amongHolders) + 1;
-        try (var pool = SimulatedClusters.of(1).seed(seed()).tags(node -> tags(bytes)).start()) {
+        try (var pool =
+                SimulatedClusters.of(1).seed(seed()).tags(node -> tags(bytes)).start()) {
             String message = assertThrows(IllegalStateException.class, () -> open(pool, 0, 1, amongHolders))
                     .getMessage();
             assertTrue(message.contains("'shopping-10'") && message.contains("shorten them by 1."), message);

@@ -125,7 +125,9 @@ final class SteadyFlow implements AutoCloseable {
 
     /** Returns how many items some member lacks. */
     long missed() {
-        return items.stream().filter(item -> item.heardBy.cardinality() < judged).count();
+        return items.stream()
+                .filter(item -> item.heardBy.cardinality() < judged)
+                .count();
     }
 
     double p99Millis() {

@@ -65,7 +65,8 @@ class SteadyFlowTest implements OneSeed {
 
     @Seeded
     void eventsBeyondTheBudgetAreCountedAndNotRefused(long seed) {
-        try (SimulatedClusters clusters = SimulatedClusters.of(40).seed(seed).together().start()) {
+        try (SimulatedClusters clusters =
+                SimulatedClusters.of(40).seed(seed).together().start()) {
             AtomicInteger heard = new AtomicInteger();
             clusters.cluster(39).onUserEvent("burst", Codec.BYTES, _ -> heard.incrementAndGet());
             Cluster sender = clusters.run(ofSeconds(6)).cluster(0);

@@ -17,7 +17,8 @@ class AloneClusterTest implements OneSeed {
     @Test
     @SuppressWarnings("ReferenceEquality")
     void who_is_cut_off_hears_it_within_ten_seconds_and_nobody_else_does() {
-        SimulatedClusters clusters = SimulatedClusters.of(12).seed(seed()).together().start();
+        SimulatedClusters clusters =
+                SimulatedClusters.of(12).seed(seed()).together().start();
         clusters.run(Duration.ofSeconds(20));
         Cluster lonely = clusters.cluster(3);
         List<Reach> heard = new ArrayList<>();

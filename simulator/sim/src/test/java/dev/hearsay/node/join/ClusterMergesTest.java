@@ -105,9 +105,7 @@ class ClusterMergesTest implements OneSeed {
                                 .stop(0, 1, 2, 3)
                                 .wipe(3)
                                 .start("all", 0, 1, 2, 3)),
-                merges(
-                        "from two spellings of one list",
-                        hosts -> hosts.apart("n0 n2", "n0 n2", "all", "all")),
+                merges("from two spellings of one list", hosts -> hosts.apart("n0 n2", "n0 n2", "all", "all")),
                 new Row("clusters, if a seed of one is a member of the other", WITH_N5, WITH_N5, Hosts::reuseSeed),
                 new Row(
                         "a seed that has always been alone, and the cluster of its other seed",

@@ -90,7 +90,8 @@ class SeedsThatStayTest implements OneSeed {
 
     @Test
     void live_members_are_not_asked_again() {
-        SimulatedClusters clusters = SimulatedClusters.of(3).seed(seed()).start().joinAll(MINUTE);
+        SimulatedClusters clusters =
+                SimulatedClusters.of(3).seed(seed()).start().joinAll(MINUTE);
         List<JoinResult> asked = new ArrayList<>();
         clusters.cluster(0)
                 .seeds(new Seeds(

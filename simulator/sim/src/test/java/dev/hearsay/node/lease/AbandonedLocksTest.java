@@ -22,8 +22,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A caller learns that it has lost a lock, and gets none that it no longer waits for. */
 class AbandonedLocksTest implements OneSeed {
-    private final SimulatedClusters clusters =
-            SimulatedClusters.of(4).seed(seed()).together().voters(0, 1, 2).start().run(ofSeconds(6));
+    private final SimulatedClusters clusters = SimulatedClusters.of(4)
+            .seed(seed())
+            .together()
+            .voters(0, 1, 2)
+            .start()
+            .run(ofSeconds(6));
 
     @AfterEach
     void close() {

@@ -66,7 +66,8 @@ class ClaimJobsTest implements OneSeed {
 
     @Test
     void aJobNeedsNoMajorityEvenIfThereAreVoters() {
-        clusters = SimulatedClusters.of(3).seed(seed()).voters(0, 1, 2).together().start();
+        clusters =
+                SimulatedClusters.of(3).seed(seed()).voters(0, 1, 2).together().start();
         IntStream.range(0, 3).forEach(this::schedule);
         new Operator(clusters, this::schedule).scaleTo(1, Stop.TERM);
         clusters.run(ofMinutes(1));
@@ -75,7 +76,11 @@ class ClaimJobsTest implements OneSeed {
 
     @Test
     void eachSideOfASplitHasALeaderAndOneRemains() {
-        clusters = SimulatedClusters.of(3).seed(seed()).together().callbackThreads().start();
+        clusters = SimulatedClusters.of(3)
+                .seed(seed())
+                .together()
+                .callbackThreads()
+                .start();
         for (Integer node : List.of(0, 1, 2)) {
             clusters.cluster(node).leases().withClaims().lead("billing", claim -> {
                 leaders.add(node);

@@ -26,8 +26,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The renewals of n0, one of three voters, have no quorum for a while. That costs neither the lease nor a call. */
 class LateRenewalsTest implements OneSeed {
-    private final SimulatedClusters pool =
-            SimulatedClusters.of(5).seed(seed()).seeds(0).voters(0, 1, 2).together().start().run(ofSeconds(15));
+    private final SimulatedClusters pool = SimulatedClusters.of(5)
+            .seed(seed())
+            .seeds(0)
+            .voters(0, 1, 2)
+            .together()
+            .start()
+            .run(ofSeconds(15));
     private final Lease lease = pool.await(pool.cluster(0).leases().hold("job"), ofSeconds(30));
     private final List<CompletableFuture<?>> calls = new ArrayList<>();
 

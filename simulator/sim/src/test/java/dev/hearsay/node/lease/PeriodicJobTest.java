@@ -276,7 +276,8 @@ class PeriodicJobTest implements OneSeed {
             assertThrows(IllegalArgumentException.class, () -> leases.every("report", wrong, lease -> {}));
         }
         assertThrows(IllegalArgumentException.class, () -> leases.every("x".repeat(513), period, lease -> {}));
-        Leases withoutVoters = SimulatedClusters.of(1).seed(seed()).start().cluster(0).leases();
+        Leases withoutVoters =
+                SimulatedClusters.of(1).seed(seed()).start().cluster(0).leases();
         assertThrows(IllegalStateException.class, () -> withoutVoters.every("report", period, lease -> {}));
     }
 }

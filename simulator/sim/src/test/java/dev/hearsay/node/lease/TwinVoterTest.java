@@ -41,7 +41,8 @@ class TwinVoterTest implements OneSeed {
     @ParameterizedTest
     @ValueSource(strings = {"n0", "n2", "n0 n1 n2"})
     void twinOfARunningVoter(String seeds) {
-        clusters = SimulatedClusters.of(5).seed(seed()).together().voters(0, 1, 2).start();
+        clusters =
+                SimulatedClusters.of(5).seed(seed()).together().voters(0, 1, 2).start();
         clusters.crash(TWIN).run(ofSeconds(30));
         startTwin(seeds.split(" "));
         assertOneHolderAtATime();

@@ -17,7 +17,8 @@ class DeadConnectionTest implements OneSeed {
     @Test
     void deadConnectionForPacketsIsReplacedWithinFiveSeconds() {
         for (int size : new int[] {2, 3, 40}) {
-            SimulatedClusters pool = SimulatedClusters.of(size).seed(seed()).together().start();
+            SimulatedClusters pool =
+                    SimulatedClusters.of(size).seed(seed()).together().start();
             pool.simulation().tcp().enable(false);
             pool.cluster(1).onQuery("who", query -> {
                 var _ = query.respond(new byte[1]);

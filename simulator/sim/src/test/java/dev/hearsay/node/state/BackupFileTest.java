@@ -237,7 +237,8 @@ class BackupFileTest implements OneSeed {
         start(SimulatedClusters.of(5).network(Network.lan().withBandwidth(1_000_000)));
         clusters.isolate(3, 4).run(MINUTE);
         Map<String, String> rows = new TreeMap<>();
-        IntStream.range(0, 1000).forEach(i -> rows.put("row" + i, Long.toString(Prng.mix(i)).repeat(10)));
+        IntStream.range(0, 1000)
+                .forEach(i -> rows.put("row" + i, Long.toString(Prng.mix(i)).repeat(10)));
         settle(clusters.cluster(0).state().map("m", Codec.TEXT).putAll(rows));
         export(file(), "now");
         clusters.heal();
@@ -282,7 +283,8 @@ class BackupFileTest implements OneSeed {
                 .state(StateConfig.DEFAULTS.with(config -> config.graceNanos = MINUTE.toNanos())));
         export(file(), "now");
         remove("a");
-        clusters.await(() -> state().stats().get("entries").equals(state().stats().get("live")), Duration.ofHours(1));
+        clusters.await(
+                () -> state().stats().get("entries").equals(state().stats().get("live")), Duration.ofHours(1));
         assertEquals(1, backup().exportTo(file()));
     }
 

@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CounterClearTest implements OneSeed {
     @Test
     void aConcurrentAdditionDoesNotBringBackTheClearedCountsOfEndedProcesses() {
-        var clusters = SimulatedClusters.of(3).seed(seed()).seeds(0, 1).together().start();
+        var clusters =
+                SimulatedClusters.of(3).seed(seed()).seeds(0, 1).together().start();
         clusters.cluster(2).state().counter("visits").add(100).join();
         clusters.terminate(2).join();
         clusters.restart(2).ready().join();
@@ -33,7 +34,8 @@ class CounterClearTest implements OneSeed {
     @ParameterizedTest
     @ValueSource(ints = {10, 100, 1000})
     void clearsUnderLoadRemoveWhatTheyHaveSeen(int additionsPerSecond) {
-        var clusters = SimulatedClusters.of(3).seed(seed()).seeds(0, 1).together().start();
+        var clusters =
+                SimulatedClusters.of(3).seed(seed()).seeds(0, 1).together().start();
         Random random = new Random(additionsPerSecond);
         long rest = 0;
         for (int i = 1; i <= 600; i++) {
@@ -57,7 +59,8 @@ class CounterClearTest implements OneSeed {
 
     @Test
     void twoClearsThatHaveSeenTheSameCountsRemoveThemOnce() {
-        var clusters = SimulatedClusters.of(3).seed(seed()).seeds(0, 1).together().start();
+        var clusters =
+                SimulatedClusters.of(3).seed(seed()).seeds(0, 1).together().start();
         var visits = clusters.cluster(2).state().confirmedBy(0).counter("visits");
         visits.add(100).join();
         clusters.run(ofSeconds(1)).isolate(0);
@@ -74,7 +77,8 @@ class CounterClearTest implements OneSeed {
     /** The recipe of docs/build/state.md. */
     @Test
     void aWindowIsExactThroughDeploysAndThenDisappears() {
-        var clusters = SimulatedClusters.of(3).seed(seed()).seeds(0, 1).together().start();
+        var clusters =
+                SimulatedClusters.of(3).seed(seed()).seeds(0, 1).together().start();
         Instant expiry = clusters.clock(0).instant().plus(ofMinutes(10));
         for (int amount : new int[] {30, -30, 7}) {
             Duration rest = Duration.between(clusters.clock(2).instant(), expiry);

@@ -75,7 +75,8 @@ class CutOffWritesTest implements OneSeed {
 
         assertEquals("tea", map(at(0)).get("ann"));
         pool.heal().run(ofMinutes(1));
-        pool.clusters().forEach(each -> assertEquals("tea,milk", map(each.state()).get("ann")));
+        pool.clusters()
+                .forEach(each -> assertEquals("tea,milk", map(each.state()).get("ann")));
         map(at(0)).put("ann", "tea,milk,soap").join();
     }
 

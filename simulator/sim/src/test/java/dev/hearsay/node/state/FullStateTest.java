@@ -95,7 +95,8 @@ class FullStateTest implements OneSeed {
             for (int node = 0; node < members; node++) {
                 assertEquals(completed, map(node).all().keySet());
                 assertNull(map(node).get("never written"));
-                assertEquals(members, pool.cluster(node).services().instances("shop").size());
+                assertEquals(
+                        members, pool.cluster(node).services().instances("shop").size());
             }
         }
     }

@@ -103,7 +103,8 @@ class SetAliasesTest {
     void aSetOfUnorderedElementsAgreesWithJavasSet(long seed) {
         Codec<Set<String>> pairs = Codec.of(
                 pair -> Codec.TEXT.encode("[" + String.join(",", pair) + "]"),
-                bytes -> Set.of(Codec.TEXT.decode(bytes).replaceAll("[\\[\\]]", "").split(",")));
+                bytes -> Set.of(
+                        Codec.TEXT.decode(bytes).replaceAll("[\\[\\]]", "").split(",")));
         Random random = new Random(seed);
         Set<Set<String>> expected = new HashSet<>();
         for (int step = 0; step < 300; step++) {
@@ -115,11 +116,13 @@ class SetAliasesTest {
                     set.add(element).join();
                     expected.add(element);
                 }
-                case 2 -> assertEquals(expected.remove(element), set.remove(element).join());
+                case 2 ->
+                    assertEquals(expected.remove(element), set.remove(element).join());
                 case 3 -> assertEquals(expected.contains(element), set.contains(element));
-                default -> assertEquals(
-                        List.of(expected.size(), expected.size()),
-                        List.of(set.size(), set.all().size()));
+                default ->
+                    assertEquals(
+                            List.of(expected.size(), expected.size()),
+                            List.of(set.size(), set.all().size()));
             }
         }
     }
@@ -128,9 +131,14 @@ class SetAliasesTest {
     void listsInAnotherOrderStayOtherElements() {
         var routes = clusters.cluster(0)
                 .state()
-                .set("routes", Codec.<List<String>>of(
-                        route -> Codec.TEXT.encode(route.toString()),
-                        bytes -> List.of(Codec.TEXT.decode(bytes).replaceAll("[\\[\\] ]", "").split(","))));
+                .set(
+                        "routes",
+                        Codec.<List<String>>of(
+                                route -> Codec.TEXT.encode(route.toString()),
+                                bytes -> List.of(Codec.TEXT
+                                        .decode(bytes)
+                                        .replaceAll("[\\[\\] ]", "")
+                                        .split(","))));
         // These two lists also have one hash.
         routes.add(List.of("Aa", "BB")).join();
         assertFalse(routes.contains(List.of("BB", "Aa")));

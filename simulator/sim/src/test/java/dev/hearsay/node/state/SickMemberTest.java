@@ -141,7 +141,8 @@ class SickMemberTest implements OneSeed {
     void sickMemberDoesNotTeachAWriterToWait(Consumer<SimulatedClusters> fault) {
         start(8);
         fault.accept(pool);
-        State.SharedMap<String> forAll = pool.cluster(0).state().confirmedByAll().map("m", Codec.TEXT);
+        State.SharedMap<String> forAll =
+                pool.cluster(0).state().confirmedByAll().map("m", Codec.TEXT);
         List<Long> millis = new ArrayList<>();
         for (int i = 0; i < 400; i++, pool.run(ofMillis(50))) {
             Duration began = pool.now();
@@ -167,7 +168,12 @@ class SickMemberTest implements OneSeed {
             config.mode = StateConfig.Mode.PULL;
             config.exchangeNanos = ofMinutes(60).toNanos();
         });
-        pool = SimulatedClusters.of(12).seed(seed()).state(noGossip).durable().together().start();
+        pool = SimulatedClusters.of(12)
+                .seed(seed())
+                .state(noGossip)
+                .durable()
+                .together()
+                .start();
         IntStream.range(1, 12).forEach(node -> pool.delaySaves(node, ofSeconds(1)));
         for (int i = 0; i < 100; i++, pool.run(ofMillis(200))) {
             var _ = map(0).put("k" + i, "v");

@@ -17,7 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class SlowStoreTest implements OneSeed {
-    private final SimulatedClusters clusters = SimulatedClusters.of(2).seed(seed()).durable().start();
+    private final SimulatedClusters clusters =
+            SimulatedClusters.of(2).seed(seed()).durable().start();
 
     private State.SharedMap<String> map(int node) {
         return clusters.cluster(node).state().map("orders", Codec.TEXT);

@@ -55,7 +55,8 @@ class StateOnLinksTest implements OneSeed {
         "5, no link", "5, quiet link", "5, busy link", "5, bound names"
     })
     void largeValueCrossesAOneWayCutInAboutASecond(int members, String before) {
-        SimulatedClustersBuilder builder = SimulatedClusters.of(members).seed(seed()).together();
+        SimulatedClustersBuilder builder =
+                SimulatedClusters.of(members).seed(seed()).together();
         pool = LinkAccess.bindNames(builder, i -> before.equals("bound names")).start();
         if (before.equals("quiet link") || before.equals("busy link")) {
             pool.await(pool.cluster(1).request("n0", RequestType.ECHO, new byte[1]), ofSeconds(1));
@@ -89,7 +90,8 @@ class StateOnLinksTest implements OneSeed {
 
     @Test
     void clusterAtRestSendsNoMoreThanWithStreams() {
-        long withStreams = bytesAtRest(LinkAccess.withoutLinks(SimulatedClusters.of(30).seed(seed())));
+        long withStreams =
+                bytesAtRest(LinkAccess.withoutLinks(SimulatedClusters.of(30).seed(seed())));
         long withLinks = bytesAtRest(SimulatedClusters.of(30).seed(seed()));
 
         // The two runs draw other partners.

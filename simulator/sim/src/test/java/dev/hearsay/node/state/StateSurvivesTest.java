@@ -24,7 +24,8 @@ class StateSurvivesTest implements OneSeed {
     @ParameterizedTest
     @ValueSource(strings = {"PT10S", "PT65M", "P8D"})
     void a_store_keeps_its_keys_however_long_empty_members_ran_without_it(Duration without) {
-        SimulatedClusters clusters = SimulatedClusters.of(4).seed(seed()).durable().start();
+        SimulatedClusters clusters =
+                SimulatedClusters.of(4).seed(seed()).durable().start();
         clusters.crash(2).crash(3);
         for (int i = 0; i < KEYS; i++) {
             clusters.await(map(clusters, 0).put("k" + i, "v"), MINUTE);
@@ -51,7 +52,8 @@ class StateSurvivesTest implements OneSeed {
 
     @Test
     void what_one_side_of_a_long_split_wrote_survives_a_deploy_of_the_other() {
-        SimulatedClusters clusters = SimulatedClusters.of(4).seed(seed()).durable().start().joinAll(MINUTE);
+        SimulatedClusters clusters =
+                SimulatedClusters.of(4).seed(seed()).durable().start().joinAll(MINUTE);
         clusters.await(map(clusters, 0).put("old", "v"), MINUTE);
         clusters.run(MINUTE).partition(List.of(0, 1), List.of(2, 3)).run(MINUTE);
         clusters.await(map(clusters, 2).put("written apart", "v"), MINUTE);
@@ -75,7 +77,8 @@ class StateSurvivesTest implements OneSeed {
     @ParameterizedTest
     @ValueSource(ints = {3, 27})
     void a_deleted_key_stays_deleted_when_its_killed_writer_returns(int hours) {
-        SimulatedClusters clusters = SimulatedClusters.of(3).seed(seed()).durable().start().joinAll(MINUTE);
+        SimulatedClusters clusters =
+                SimulatedClusters.of(3).seed(seed()).durable().start().joinAll(MINUTE);
         clusters.run(Duration.ofSeconds(10)).await(map(clusters, 2).put("revoked", "v"), MINUTE);
         clusters.run(Duration.ofMillis(50)).crash(2).run(MINUTE);
         assertTrue(clusters.await(map(clusters, 0).remove("revoked"), MINUTE));
@@ -91,7 +94,8 @@ class StateSurvivesTest implements OneSeed {
 
     @Test
     void a_deleted_key_stays_deleted_when_the_whole_cluster_was_off_for_a_month() {
-        SimulatedClusters clusters = SimulatedClusters.of(3).seed(seed()).durable().start().joinAll(MINUTE);
+        SimulatedClusters clusters =
+                SimulatedClusters.of(3).seed(seed()).durable().start().joinAll(MINUTE);
         clusters.await(map(clusters, 2).put("revoked", "v"), MINUTE);
         clusters.run(MINUTE).crash(2).run(MINUTE);
         assertTrue(clusters.await(map(clusters, 0).remove("revoked"), MINUTE));

@@ -23,7 +23,8 @@ class StateTransferTest implements OneSeed {
     /** 10 Mbit/s. */
     private static final long BYTES_PER_SECOND = 1_250_000;
 
-    private final SimulatedClusters clusters = SimulatedClusters.of(3).seed(seed()).start();
+    private final SimulatedClusters clusters =
+            SimulatedClusters.of(3).seed(seed()).start();
 
     private State.SharedMap<byte[]> map(int node) {
         return clusters.cluster(node).state().map("kv", Codec.BYTES);

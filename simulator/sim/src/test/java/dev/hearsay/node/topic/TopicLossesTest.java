@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 class TopicLossesTest implements OneSeed {
     private static final Duration MOMENT = Duration.ofSeconds(5);
 
-    private SimulatedClusters pool = SimulatedClusters.of(3).seed(seed()).together().start();
+    private SimulatedClusters pool =
+            SimulatedClusters.of(3).seed(seed()).together().start();
 
     private List<String> subscribe(int node, Codec<String> codec) {
         List<String> heard = new ArrayList<>();

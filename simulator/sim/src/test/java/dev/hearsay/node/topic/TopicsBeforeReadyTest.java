@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class TopicsBeforeReadyTest implements OneSeed {
     private static final Duration PATIENCE = ofSeconds(60);
 
-    private final SimulatedClusters clusters = SimulatedClusters.of(2).seed(seed()).start();
+    private final SimulatedClusters clusters =
+            SimulatedClusters.of(2).seed(seed()).start();
     private final List<String> received = new ArrayList<>();
 
     enum Stop {

@@ -237,7 +237,8 @@ class EventStreamTest {
         assertEquals("invalid_field", site.get("/v1/stream?heartbeat=0").error());
         try (Sse stream = open("/v1/stream?heartbeat=1")) {
             assertEquals(": still here", stream.line());
-            Await.until("the next one", Duration.ofSeconds(30), () -> stream.line().equals(": still here"));
+            Await.until(
+                    "the next one", Duration.ofSeconds(30), () -> stream.line().equals(": still here"));
         }
     }
 

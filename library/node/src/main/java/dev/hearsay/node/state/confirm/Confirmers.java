@@ -104,7 +104,8 @@ public final class Confirmers {
     /** Returns the voters without those that are known to share no state. */
     public static List<String> sharingState(List<String> voters, Members members) {
         return voters.stream()
-                .filter(voter -> members.find(voter).map(Confirmers::sharesState).orElse(true))
+                .filter(voter ->
+                        members.find(voter).map(Confirmers::sharesState).orElse(true))
                 .toList();
     }
 
