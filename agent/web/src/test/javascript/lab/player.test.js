@@ -203,8 +203,8 @@ test("a paused player acts at the moment that it shows, at any speed", async () 
   player.play();
   await playUntil(player, 2900, { ms: 0 });
   player.pause();
-  player.seek(1600);
-  assert.deepEqual(await player.act({ do: "crash", nodes: [4] }), { at: 1600, forked: true });
+  player.seek(2500);
+  assert.deepEqual(await player.act({ do: "crash", nodes: [4] }), { at: 2500, forked: true });
 });
 
 test("an action that only one side refuses is listed", async () => {

@@ -4,8 +4,8 @@
  */
 import * as engine from "../engine/engine.js";
 
-/** Runs that may be open at once; who wants more has to close one. */
-const RUNS_MOST = 16;
+/** Runs that may be open at once. The tour has 11, and each click on a step that still loads adds some for a moment. */
+const RUNS_MOST = 64;
 
 const runs = new Map();
 let lastRun = 0;
