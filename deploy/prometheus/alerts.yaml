@@ -66,16 +66,16 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The members of {{ $labels.job }} disagree on how many are alive"
-          description: "The network is split, or a member has not joined."
+          description: "The network is partitioned, or a member has not joined."
 
-      # This also finds a split into equal halves. Members that a complete list of seeds has dropped do not count.
+      # This also detects a network partition into equal halves. Members that an authoritative list has dropped do not count.
       - alert: HearsayMemberFailed
         expr: max by (job) (hearsay_members{status="failed"} unless ignoring (status) hearsay_members_missing == 0) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.job }} has failed members: {{ $value }}"
-          description: "Check the network first: they may be running beyond a split. If their processes have stopped, restart them, or run `hearsay force-leave NAME`."
+          description: "Check the network first: they may be running beyond a network partition. If their processes have stopped, restart them, or run `hearsay force-leave NAME`."
 
       - alert: HearsayFalseSuspicions
         expr: increase(hearsay_refutations_total[15m]) > 5
@@ -229,4 +229,4 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has vanished while cut off, with {{ $value }} writes that no other member had"
-          description: "It has no state file, so these writes are lost if its process has ended."
+          description: "It has no state file, so these writes are lost if its process has stopped."

@@ -36,7 +36,7 @@ tls:
 bypassMesh: true
 # A secret whose entry "access" has named tokens. Without consul.enabled, it also needs the entry "token": an admin token for commands in the pods.
 accessSecret: ""
-# Keeps clusters apart when a pod's address is reused. A template. Use "" in a pool with Serf's agents.
+# Keeps clusters apart when a pod's address is reused. A template. Use "" in a cluster with Serf's agents.
 label: "$(POD_NAMESPACE)/{{ .Release.Name }}"
 # The cluster's DNS domain, such as cluster.local. If it is set, pods look each other up by full names. Set it where the
 # upstream DNS server is unreachable, because a short name that lists no pod is passed on to that server.
@@ -45,7 +45,7 @@ clusterDomain: ""
 seeds: []
 # Whether a pod that finds no ready member starts a new cluster: majority, auto, never or always. With majority, more than
 # half of the addresses of the pods and of "seeds" must answer. While no pod is ready, a pod that has refused connections
-# for a minute counts too, unless another pod is silent. A ready pod always rules a new cluster out.
+# for a minute counts too, unless another pod is not responding. A ready pod always rules a new cluster out.
 # Use "" with an image before 0.7.
 bootstrap: majority
 # Who votes on leases: a number for the first pods of this StatefulSet, such as 3, or a list of members' names.

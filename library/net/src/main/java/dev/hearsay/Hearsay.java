@@ -189,8 +189,8 @@ public final class Hearsay {
 
         /**
          * Names the seeds that the program passes to {@link Cluster#seeds} after the start, and asks none of them. Until a
-         * member knows its seeds, it merges with any cluster that calls it or that its snapshot names. Call it after
-         * {@link #encrypt} and {@link #tls}.
+         * member knows its seeds, it merges with any cluster that calls it or that its peer list file names. Call it
+         * after {@link #encrypt} and {@link #tls}.
          *
          * @throws IllegalArgumentException if a seed is malformed, or beyond loopback for a member that must stay there
          */
@@ -214,7 +214,7 @@ public final class Hearsay {
         /**
          * Internal: cuts the member off from the cluster that earlier calls describe, for a test that shares the application's
          * set-up. It forgets seeds, seed sources, voters, the bootstrap mode, the advertised and probe addresses, the state file and
-         * the snapshot file, and listens on a free port of loopback. Later calls apply as usual.
+         * the peer list file, and listens on a free port of loopback. Later calls apply as usual.
          */
         public Builder isolate() {
             seeds = Seeds.of();
@@ -230,7 +230,10 @@ public final class Hearsay {
             return bind("127.0.0.1", 0);
         }
 
-        /** Which instances {@linkplain dev.hearsay.api.service.Services#prefer look-ups prefer}. Default {@link Prefer#NONE}. */
+        /**
+         * Which instances {@linkplain dev.hearsay.api.service.Services#prefer lookups prefer}. Default
+         * {@link Prefer#NONE}.
+         */
         public Builder prefer(Prefer value) {
             prefer = requireNonNull(value, "value is null");
             return this;
@@ -251,7 +254,7 @@ public final class Hearsay {
 
         /**
          * The group whose leases this member takes. Each group has its own {@link #voters} and its own lease names, so that
-         * several services can share a pool. It takes 4 more bytes from the tags. Default: empty, the unnamed group.
+         * several services can share a cluster. It takes 4 more bytes from the tags. Default: empty, the unnamed group.
          *
          * @throws IllegalArgumentException unless it has at most 64 ASCII letters, digits, dots, dashes and underscores
          */
@@ -568,7 +571,7 @@ public final class Hearsay {
             return this;
         }
 
-        /** Sets the limits of requests and links. Default {@link MessageConfig#DEFAULTS}. */
+        /** Sets the limits of requests and connections. Default {@link MessageConfig#DEFAULTS}. */
         public Builder messages(MessageConfig config) {
             settings.messages = requireNonNull(config, "config is null");
             return this;
@@ -782,7 +785,7 @@ public final class Hearsay {
         }
 
         /**
-         * Starts a member in a pool of programs on bare memberlist, without Serf; otherwise like {@link #start()}.
+         * Starts a member in a cluster of programs on bare memberlist, without Serf; otherwise like {@link #start()}.
          *
          * @throws HearsayException if an address cannot be resolved or bound, or a file cannot be used; the message is
          *     one line for people

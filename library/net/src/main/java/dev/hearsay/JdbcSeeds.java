@@ -110,8 +110,8 @@ public final class JdbcSeeds implements SeedSource {
      * Returns a source that has not touched the database yet.
      *
      * @param database the primary, not a replica
-     * @param pool the same for all members that should meet
-     * @throws IllegalArgumentException unless the pool has 1 to 255 characters
+     * @param pool the cluster's name in the table: the same for all members that should meet
+     * @throws IllegalArgumentException unless that name has 1 to 255 characters
      */
     public static JdbcSeeds of(DataSource database, String pool) {
         if (requireNonNull(pool, "pool is null").isBlank() || pool.length() > MAX_POOL_CHARS) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
- * A peer's {@linkplain Peer#stats() figures} as Micrometer's meters, such as {@code hearsay.gossipsub.neighbors}. Drops
+ * A peer's {@linkplain Peer#stats() metrics} as Micrometer's meters, such as {@code hearsay.gossipsub.neighbors}. Drops
  * are {@code hearsay.gossipsub.dropped}, with the tag {@code reason}. The application brings Micrometer. Thread-safe.
  *
  * <pre>{@code

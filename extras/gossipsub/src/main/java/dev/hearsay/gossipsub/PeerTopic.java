@@ -73,7 +73,7 @@ public interface PeerTopic extends AutoCloseable {
         /**
          * Sets the usual rate of the whole topic, from which scoring is derived. With it, a mesh neighbor that
          * delivers far too little loses its place. Without it, silence costs nothing. Leave it unset on a topic with few
-         * publishers, where honest links carry messages in one direction only.
+         * publishers, where honest connections carry messages in one direction only.
          *
          * @throws IllegalArgumentException unless the rate is positive and finite
          */

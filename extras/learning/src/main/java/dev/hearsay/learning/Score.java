@@ -31,7 +31,10 @@ public final class Score {
         return judge;
     }
 
-    /** Returns whether the judge is a live member. A dead judge's score is about an earlier model, so leave it out of a mean. */
+    /**
+     * Returns whether the judge is a live member. A failed judge's score is about an earlier model, so leave it out of
+     * a mean.
+     */
     public boolean isJudgeLive() {
         return judgeLive;
     }

@@ -109,7 +109,7 @@ public final class SharedModel {
      *
      * <p>Each copy counts by the samples that its member has reported, and outliers are clipped: see {@link Trust}. F64, F32, F16 and
      * BF16 tensors are averaged, with the precision of F32. Integer and Boolean tensors and the metadata come back unchanged. A peer is
-     * left out if it has other tensors, NaN, or infinities in other places, or falls silent.
+     * left out if it has other tensors, NaN, or infinities in other places, or stops responding.
      *
      * <p>A copy's age is the number of samples that it, and the copies merged into it, have been trained on.
      *
@@ -135,7 +135,7 @@ public final class SharedModel {
      *
      * <p>The wait ends when no live member trains and {@code minMembers} wait, or when any waiting member's limit has passed. Meanwhile
      * this copy counts for those who train on. A member that calls too late gets the same model, without a part in it. Each side of a
-     * network split can make its own, unless {@code minMembers} is more than half of the trainers.
+     * network partition can make its own, unless {@code minMembers} is more than half of the trainers.
      *
      * <p>After a failure or a cancellation, the member may train on or call again. Others may have fetched its model by then.
      * After success, only the same call may be repeated.
@@ -185,8 +185,8 @@ public final class SharedModel {
     }
 
     /**
-     * Tells all members how a member's model did on this member's data. The score is a fact of this member, and goes when its facts do.
-     * A member keeps the 1,024 scores that it has updated last.
+     * Tells all members how a member's model did on this member's data. The score is a per-member value of this member,
+     * and goes when its other values do. A member keeps the 1,024 scores that it has updated last.
      *
      * @param member whose model was evaluated; may be this member
      * @param metric what was measured, such as {@code accuracy}. The rules for a model's name apply

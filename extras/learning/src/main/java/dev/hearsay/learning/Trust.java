@@ -1,6 +1,9 @@
 package dev.hearsay.learning;
 
-/** What a member believes of its peers. A site with far more data than the others looks like a liar, so no choice suits every pool. */
+/**
+ * What a member believes of its peers. A site with far more data than the others looks like a liar, so no choice suits
+ * every cluster.
+ */
 public enum Trust {
     /** Outliers are clipped, and the largest weight is cut to the second largest. For sites of similar size, of which one may lie. */
     NONE,

@@ -39,8 +39,8 @@ import org.slf4j.LoggerFactory;
  * <p>After an invalidation has returned, a read on the same instance never returns a value whose load began before it.
  * The same holds on another instance for reads that begin {@link Builder#maxStaleness} later, plus the transit time of
  * the fastest recent heartbeat. This covers every sender that the reader has heard, also through a network
- * partition, until the sender {@linkplain Pool#isGone has ended} or its member is forgotten. After {@link #confirm}, no
- * live instance returns the old value.
+ * partition, until the sender {@linkplain Pool#isGone is confirmed dead} or its member is forgotten. After
+ * {@link #confirm}, no live instance returns the old value.
  */
 public final class ClusterCaches implements AutoCloseable {
     /** The groups that each member has opened, and whether they still are. Two instances of one would overwrite each other's heartbeats. */
@@ -281,7 +281,10 @@ public final class ClusterCaches implements AutoCloseable {
         return caches.keySet().stream().sorted().toList();
     }
 
-    /** Returns the sorted names of the members whose silence or clock makes this instance clear or bypass its caches. */
+    /**
+     * Returns the sorted names of the members that make this instance clear or bypass its caches, because they are not
+     * responding or their clock is wrong.
+     */
     public List<String> silentMembers() {
         return freshness.current().silent();
     }
@@ -355,10 +358,10 @@ public final class ClusterCaches implements AutoCloseable {
         }
 
         /**
-         * Gives up the bound on staleness after so long a silence of a failed member: 100 ms to 365 days. If that member
-         * is only cut off, its invalidations are then missed until it is heard again. By default, values live for at
-         * most {@link #maxStaleness} until the member {@linkplain Pool#isGone has ended}, is forced to leave, or is
-         * forgotten after a day.
+         * Gives up the bound on staleness once a failed member has not responded for so long: 100 ms to 365 days. If
+         * that member is only cut off, its invalidations are then missed until it is heard again. By default, values
+         * live for at most {@link #maxStaleness} until the member {@linkplain Pool#isGone is confirmed dead}, is forced
+         * to leave, or is forgotten after a day.
          */
         public Builder giveUpAfter(Duration silence) {
             giveUpAfter = inRange("giveUpAfter", silence);

@@ -21,7 +21,7 @@ import org.springframework.util.unit.DataSize;
  * @param bind Address for gossip over UDP and TCP, as host, host:port or :port. Port 0 picks a free one. The default host is 0.0.0.0 with a key or TLS, and otherwise 127.0.0.1.
  * @param advertise Address at which other members reach this one, as host or host:port.
  * @param seeds Addresses or DNS names of other members, or jdbc for a table in the application's database. The member keeps asking them.
- * @param prefer Which instances look-ups prefer, by the members' tags zone and region.
+ * @param prefer Which instances lookups prefer, by the members' tags zone and region.
  * @param voters Names of the members that vote on leases, usually three. The same on all members.
  * @param leaseGroup Group whose leases this member takes. Each group has its own voters and lock names.
  * @param maxLeaseTerm Longest term of a lease, and the term of ShedLock's locks. The same in the whole group.

@@ -37,7 +37,8 @@ public interface Admission {
      * <p>This is no barrier. If this member is the newcomer, the others have merged by then and gossip to it. To keep
      * them off this member's list, use {@link #refuse}.
      *
-     * @param members whom the other side knows, dead ones included, in no particular order; immutable
+     * @param members whom the other side knows, those that have failed or left included, in no particular order;
+     *     immutable
      */
     default Optional<String> refuseMerge(List<ClusterMember> members) {
         return Optional.empty();

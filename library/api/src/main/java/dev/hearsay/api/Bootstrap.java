@@ -24,9 +24,9 @@ public enum Bootstrap {
     /**
      * Bootstraps when more than half of the seeds' addresses have answered, and no cluster has called for 3 seconds. The
      * member also waits while a cluster may exist: a seed refuses the member or hangs, the member's name is taken, a
-     * DNS look-up fails, or a {@code ready=} name lists a pod that the member has not met. With its cluster's state file, a
-     * member also counts seeds that have refused connections for a minute, and a majority outvotes a seed that refuses it.
-     * A member without seeds counts the members in its snapshot instead, or else only itself.
+     * DNS lookup fails, or a {@code ready=} name lists a pod that the member has not met. With its cluster's state
+     * file, a member also counts seeds that have refused connections for a minute, and a majority outvotes a seed that
+     * refuses it. A member without seeds counts the members in its peer list file instead, or else only itself.
      */
     MAJORITY;
 

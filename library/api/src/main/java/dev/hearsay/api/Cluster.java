@@ -127,9 +127,9 @@ public interface Cluster extends AutoCloseable {
      * Without a port, a seed has this member's port. One string may have several seeds, with commas between them.
      *
      * <p>The future completes normally when every seed has answered or failed, even if all have failed: see
-     * {@link JoinResult#orThrow()}. Each attempt has the stream timeout, and each look-up of a name at least 5 s. If
-     * this member's name belongs to a silent member, the join waits up to a minute until the others have declared the
-     * silent one failed. Cancelling the future ends the attempts.
+     * {@link JoinResult#orThrow()}. Each attempt has the stream timeout, and each lookup of a name at least 5 s. If
+     * this member's name belongs to a member that is not responding, the join waits up to a minute until the others
+     * have declared the old member failed. Cancelling the future ends the attempts.
      *
      * @throws IllegalArgumentException if a seed is malformed, or is not on loopback while this member must stay there
      *     for lack of a key or TLS; the message names it

@@ -24,8 +24,8 @@ import java.util.Set;
  * @param incarnation rises each time the member refutes a suspicion, or changes its tags or {@link #serving}
  * @param versions the protocol versions it speaks
  * @param capabilities what it can do beyond Serf's protocol; none for other programs; immutable
- * @param damped whether it answers, but has failed and come back so often that the local member treats it as failed until it
- *     stays up
+ * @param damped whether it is suppressed for flapping: it answers, but has failed and come back so often that the local
+ *     member treats it as failed until it stays up
  * @param restarting whether it has stopped and announced that it will be back soon. It is {@link Status#LEAVING} then,
  *     and fails if it is late
  */
@@ -70,8 +70,8 @@ public record ClusterMember(
     /**
      * Returns whether the member should get new work: it is {@linkplain Lifecycle.Phase#READY ready}, its application
      * {@linkplain Lifecycle#acceptTraffic accepts traffic}, and it is not shutting down. The member says so itself, and
-     * each change is an {@link MemberEvent.Kind#UPDATED} event. A {@link #damped} member may therefore serve, unlike a
-     * failed one. Serf's agents serve while they are alive.
+     * each change is an {@link MemberEvent.Kind#UPDATED} event. A member that is {@linkplain #damped suppressed for
+     * flapping} may therefore serve, unlike a failed one. Serf's agents serve while they are alive.
      */
     public boolean serving() {
         return (status == Status.ALIVE || status == Status.SUSPECT || damped) && Trailer.shutdown(meta) == 0;

@@ -1,8 +1,8 @@
 package dev.hearsay.api;
 
 /**
- * An application in a pool of programs on bare memberlist, such as Alertmanager's (memberlist's {@code Delegate}). It
- * hears what the others send, and gives them its state. The applications define the meaning of the bytes.
+ * An application in a cluster of programs on bare memberlist, such as Alertmanager's (memberlist's {@code Delegate}).
+ * It hears what the others send, and gives them its state. The applications define the meaning of the bytes.
  *
  * <p>{@code onMessage} and {@code onRemoteState} run one at a time, in order, on the application's executor. A slow
  * delegate delays only itself. Up to {@value #MAX_PENDING_BYTES} bytes wait for it, or fewer in a small heap. Then the member drops and counts the

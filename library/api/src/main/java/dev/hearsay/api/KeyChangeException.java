@@ -25,7 +25,7 @@ public final class KeyChangeException extends RuntimeException implements Hearsa
         return true;
     }
 
-    /** Returns whether members were only silent, and none has refused. */
+    /** Returns whether members only did not respond, and none has refused. */
     @Override
     public boolean retryMayHelp() {
         return retryMayHelp;

@@ -39,7 +39,8 @@ public record MemberEvent(Kind kind, ClusterMember member, String by) {
         /**
          * It answers, but has failed and come back so often that it counts as failed here until it stays up for a
          * while. {@link #FAILED} comes before, unless it had failed already. {@link #JOINED} ends it. Until
-         * then, this event repeats when the member changes; {@link ClusterMember#damped()} is false while it is silent.
+         * then, this event repeats when the member changes; {@link ClusterMember#damped()} is false while it is not
+         * responding.
          */
         DAMPED,
         /** It has announced that it is about to leave or to restart; see {@link ClusterMember#restarting}. */

@@ -3,7 +3,7 @@ package dev.hearsay.api;
 import dev.hearsay.core.Bytes;
 
 /**
- * A fact that a member states about itself.
+ * A per-member value: what a member states about itself. The command line and HTTP call it a fact.
  *
  * @param member the member's name
  * @param key the whole key

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A member in a pool of programs on bare memberlist, without Serf. Members have metadata instead of tags, and can send
- * each other messages. The {@link Delegate} hears what arrives.
+ * A member in a cluster of programs on bare memberlist, without Serf. Members have metadata instead of tags, and can
+ * send each other messages. The {@link Delegate} hears what arrives.
  */
 public interface MemberlistCluster extends Cluster {
 

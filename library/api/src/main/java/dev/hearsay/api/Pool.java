@@ -15,10 +15,10 @@ public interface Pool {
     void seeds(Seeds seeds, List<? extends SeedSource> sources);
 
     /**
-     * Finds out whether a failed member's process has ended, by dialing its last address. Completes with true if it
-     * has failed and its machine refuses the connection, if a {@linkplain SeedSource#isComplete complete list} has dropped
-     * it, or if it is unlisted and has left. Anything else gives false after 2 s: the member may be paused or cut off.
-     * It fails with {@link IllegalStateException} when the member closes.
+     * Finds out whether a failed member can be confirmed dead, by dialing its last address. Completes with true if it
+     * has failed and its machine refuses the connection, if an {@linkplain SeedSource#isComplete authoritative list}
+     * has dropped it, or if it is unlisted and has left. Anything else gives false after 2 s: the member may be paused
+     * or cut off. It fails with {@link IllegalStateException} when the member closes.
      */
     default CompletableFuture<Boolean> isGone(String member) {
         return CompletableFuture.completedFuture(false);

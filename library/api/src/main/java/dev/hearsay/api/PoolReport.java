@@ -11,7 +11,7 @@ import java.util.Map;
  * @param conditions the members' conditions, and the problems that their checks have found
  * @param differences the members with each value, for each setting that differs but must agree
  * @param versions the members of each release
- * @param unanswered the members that were silent, or have failed and were not replaced
+ * @param unanswered the members that did not respond, or have failed and were not replaced
  * @param unsupported the members that have no report to give: Serf's agents and programs on memberlist
  * @param notes what is worth knowing, and is no problem
  */

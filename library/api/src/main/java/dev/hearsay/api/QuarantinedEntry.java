@@ -9,7 +9,7 @@ import java.util.Map;
  * An entry of shared state that is invalid: the member neither uses it nor passes it on. All its fields may be wrong.
  *
  * @param type the word for its type, or the number of a type that this version does not know
- * @param collection the name of its collection; of a fact, the member
+ * @param collection the name of its collection; of a per-member value, the member
  * @param key the key in the collection
  * @param written when it was written, by the writer's clock
  * @param reason what is wrong with it

@@ -41,9 +41,9 @@ public interface SeedSource {
     /**
      * Returns whether the last answer has the IP address of every process that the platform runs for this application,
      * even of one that is unhealthy or cut off. A failed member that such answers have had, and then omit for a minute,
-     * has ended: a shutdown no longer waits for it. Only answers that have the asking member count, and a name in one fails
-     * the call. Return false if the list follows health checks, heartbeats or the members' own registrations. The member
-     * calls it right after {@link #seeds}, on the same thread.
+     * is confirmed dead: a shutdown no longer waits for it. Only answers that have the asking member count, and a name
+     * in one fails the call. Return false if the list follows health checks, heartbeats or the members' own
+     * registrations. The member calls it right after {@link #seeds}, on the same thread.
      */
     default boolean isComplete() {
         return false;
@@ -55,8 +55,9 @@ public interface SeedSource {
     }
 
     /**
-     * Returns whether a seed of the last answer may belong to another pool. Its refusal then does not keep this member from
-     * becoming {@linkplain Lifecycle ready}. It runs on the member's own thread, and must neither block nor throw.
+     * Returns whether a seed of the last answer may belong to another cluster. Its refusal then does not keep this
+     * member from becoming {@linkplain Lifecycle ready}. It runs on the member's own thread, and must neither block nor
+     * throw.
      */
     default boolean mayBeForeign(String seed) {
         return requiresEncryption();

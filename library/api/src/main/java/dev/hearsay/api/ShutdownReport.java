@@ -15,7 +15,7 @@ public interface ShutdownReport {
      * result is false for a member that has missed its cluster: it never became ready, or its seeds have addresses, none
      * of them its own, and it never met another member. {@link Bootstrap#ALWAYS} turns the second case off.
      * It is also false if a seed refuses this member, or a {@code ready=} name lists a pod that it has never met.
-     * A failed member counts as stopped if its machine refuses connections, or if a complete list has dropped it.
+     * A failed member counts as stopped if its machine refuses connections, or if an authoritative list has dropped it.
      * A restarting member counts as stopped only if this member restarts too, and has no unconfirmed writes.
      */
     boolean lastMember();

@@ -15,9 +15,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data that all members share: facts that each member states about itself, and maps, sets, counters and registers
- * that all members write. There is no server. Every member holds all of it and writes locally, also while it is alone.
- * When all can reach each other, all converge to the same state.
+ * The data that all members share: per-member values (facts), which each member states about itself, and maps, sets,
+ * counters and registers that all members write. There is no server. Every member holds all of it and writes locally,
+ * also while it is alone. When all can reach each other, all converge to the same state.
  *
  * <pre>{@code
  * State.SharedMap<String> flags = cluster.state().map("flags", Codec.TEXT);
@@ -37,9 +37,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A write or removal applies here at once. It completes when this member and one other have it, each in its state
  * store if it has one. While this member holds a {@linkplain dev.hearsay.api.lease.Leases lease}, it also waits for half of
- * the voters. It completes with one copy only if there is no other member, all others have ended, the partner of a pair
- * has been declared failed, or all others refuse it for lack of room or disk. Facts and the writes of
- * {@code confirmedBy(0)} wait for no copy. While this member writes faster than it may send, a write
+ * the voters. It completes with one copy only if there is no other member, all others are confirmed dead, the partner
+ * of a pair has been declared failed, or all others refuse it for lack of room or disk. Per-member values and the
+ * writes of {@code confirmedBy(0)} wait for no copy. While this member writes faster than it may send, a write
  * completes later, which slows a caller that waits. While this member looks for its cluster, a write waits, and its timeout
  * does not run unless a {@linkplain Lifecycle#hold hold} is open or the cluster refuses the member. It fails with
  *
@@ -82,10 +82,12 @@ public interface State {
     /**
      * Returns a view of this state whose writes complete only when that many other members have confirmed them. A member
      * confirms once its readers see the write and its state store, if any, has it. Members in another zone are asked
-     * first, and a member that does not answer is passed over. That includes facts and imports. Reads and watches are unchanged.
+     * first, and a member that does not answer is passed over. That includes per-member values and imports. Reads and
+     * watches are unchanged.
      *
      * <p>A write fails with {@link UnconfirmedWriteException} if too few members are live or have room, or at the timeout.
-     * So unlike the default, {@code confirmedBy(1)} never completes with one copy. This is not consensus: both sides of a split can confirm writes.
+     * So unlike the default, {@code confirmedBy(1)} never completes with one copy. This is not consensus: both sides of
+     * a network partition can confirm writes.
      *
      * <p>This method and {@link #confirmedByAll(Duration)} combine in either order, and a write then waits for both. A later
      * number or timeout replaces an earlier one.
@@ -106,8 +108,8 @@ public interface State {
     /**
      * Like {@link #confirmedBy(int, Duration)}, but waits for all live members that share state, so that a later read at
      * any of them sees the write. A member that does not answer delays the write until it is declared failed. A flapping
-     * member counts as live while it is {@linkplain ClusterMember#damped damped}. A member that has never been ready
-     * cannot fail the write for lack of room: it catches up before its first read.
+     * member counts as live while it is {@linkplain ClusterMember#damped suppressed for flapping}. A member that has
+     * never been ready cannot fail the write for lack of room: it catches up before its first read.
      *
      * <p>If no other member is live, the write completes only where one of the default view would.
      */
@@ -116,15 +118,15 @@ public interface State {
     }
 
     /**
-     * States a fact about this member, in place of an earlier one with the same key. It is among the
+     * Sets a per-member value (a fact) of this member, in place of an earlier one with the same key. It is among the
      * {@link #liveFacts} while this process is a live member. A {@link #snapshot} shows it for up to an hour longer.
      */
     CompletableFuture<Void> fact(String key, byte[] value);
 
-    /** Withdraws a fact about this member. */
+    /** Deletes a per-member value of this member. */
     CompletableFuture<Void> removeFact(String key);
 
-    /** Returns the facts with this key, as values of a type. */
+    /** Returns the per-member values with this key, as values of a type. */
     default <V> MemberValue<V> memberValue(String key, Codec<V> codec) {
         throw new UnsupportedOperationException("this state does not know which members are live");
     }
@@ -168,8 +170,8 @@ public interface State {
     }
 
     /**
-     * Returns the facts of the live members, this one included, ordered by member and key. A member's facts disappear
-     * from the result when the member leaves, fails or restarts. The list is immutable.
+     * Returns the per-member values of the live members, this one included, ordered by member and key. A member's
+     * values disappear from the result when the member leaves, fails or restarts. The list is immutable.
      *
      * @param prefix how the keys begin; empty for all
      */
@@ -179,7 +181,8 @@ public interface State {
 
     /**
      * Gives the listener the {@link #liveFacts}, at first and after each change, on the application's executor. A slow
-     * listener skips to the latest list. After a list of more than 1,000 facts, the next waits 50 ms for each thousand.
+     * listener skips to the latest list. After a list of more than 1,000 values, the next waits 50 ms for each
+     * thousand.
      */
     default Subscription watchLiveFacts(String prefix, Consumer<List<MemberFact>> listener) {
         throw new UnsupportedOperationException("this state does not know which members are live");
@@ -309,7 +312,8 @@ public interface State {
          * with a time to live expire together, when no member has renewed the counter. If several processes have added,
          * that can be up to a sixteenth later.
          *
-         * <p>A member renews only the counts that it has received, so in a split each side's own additions expire by themselves.
+         * <p>A member renews only the counts that it has received, so in a network partition each side's own additions
+         * expire by themselves.
          */
         CompletableFuture<Long> add(long amount, Duration timeToLive);
 
@@ -392,7 +396,7 @@ public interface State {
      */
     record RegisterValues<V>(List<V> values, String context) {}
 
-    /** A value that each member states about itself: the {@linkplain State#fact facts} with one key. */
+    /** A per-member value, which each member states about itself: the {@linkplain State#fact facts} with one key. */
     interface MemberValue<V> {
         /** States this member's value, in place of an earlier one. */
         CompletableFuture<Void> set(V value);
@@ -413,9 +417,9 @@ public interface State {
     }
 
     /**
-     * Completes once this member has received, for the first time, all that another member had. Reads and look-ups of services show it by
-     * then. That takes a few round trips after a join. Use a timeout: it stays pending while no other member shares state. It fails with
-     * {@link IllegalStateException} when the member closes.
+     * Completes once this member has received, for the first time, all that another member had. Reads and lookups of
+     * services show it by then. That takes a few round trips after a join. Use a timeout: it stays pending while no
+     * other member shares state. It fails with {@link IllegalStateException} when the member closes.
      */
     default CompletableFuture<Void> caughtUp() {
         throw new UnsupportedOperationException("this state cannot tell when it has caught up");

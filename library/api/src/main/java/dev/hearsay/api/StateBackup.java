@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Backs up and restores the maps, sets, counters and registers of the shared state. Facts are not included.
+ * Backs up and restores the maps, sets, counters and registers of the shared state. Per-member values are not included.
  *
  * <p>An import writes the entries of a backup again, as new writes of this member. Keys that were deleted since come back, and keys that
  * were added since stay. Entries expire when they would have. A counter regains the counts that it has lost, and keeps later ones.
@@ -73,7 +73,8 @@ public interface StateBackup {
      * Exports to a file that only its owner may read. An existing file is replaced only once the new one is complete and on the disk.
      *
      * @throws IOException also if the file has a backup whose writes this member may never have received, and entries of it would be
-     *     lost, as during a split or after a restart with old state files or none. {@link #overwriting} replaces it anyway
+     *     lost, as during a network partition or after a restart with old state files or none. {@link #overwriting}
+     *     replaces it anyway
      */
     long exportTo(Path file) throws IOException;
 

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * A change of the shared state, as one member has learnt of it. An expiry is reported as a deletion.
  *
  * @param type the type of the collection
- * @param collection its name; of a fact, the member's
- * @param key the key in a map or of a fact, or the element of a set; empty for counters and registers
+ * @param collection its name; of a per-member value, the member's
+ * @param key the key in a map or of a per-member value, or the element of a set; empty for counters and registers
  * @param before the bytes that were there, from the same writer where each has a value of its own; null if there were
  *     none
  * @param after the bytes that are there now; null if deleted. For a set, empty bytes mean that the element is there

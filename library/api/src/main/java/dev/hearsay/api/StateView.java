@@ -16,7 +16,9 @@ public interface StateView {
     /** Returns what a member states about itself, by key; empty if that is nothing or the member is unknown. */
     SortedMap<String, byte[]> facts(String member);
 
-    /** Returns the names of all collections of a type that have content; for facts, the names of members. */
+    /**
+     * Returns the names of all collections of a type that have content; for per-member values, the names of members.
+     */
     SortedSet<String> names(StateType type);
 
     /** Returns the value of a key in a map. */
@@ -38,8 +40,9 @@ public interface StateView {
     List<byte[]> register(String name);
 
     /**
-     * Returns part of a map, of a set or of a member's facts, in the order of the keys' bytes. The cost depends on what
-     * is returned, not on the size of the collection; for facts, on how many the member has.
+     * Returns part of a map, of a set or of one member's per-member values, in the order of the keys' bytes. The cost
+     * depends on what is returned, not on the size of the collection; for per-member values, on how many the member
+     * has.
      *
      * @param type {@link StateType#MAP}, {@link StateType#SET} or {@link StateType#FACT}
      * @param prefix how the keys begin; empty for all
@@ -57,6 +60,8 @@ public interface StateView {
      */
     record Item(Bytes key, Bytes value) {}
 
-    /** Returns the number of keys and elements in all collections, facts, counters and registers included. */
+    /**
+     * Returns the number of keys and elements in all collections, per-member values, counters and registers included.
+     */
     int size();
 }

@@ -65,11 +65,12 @@ public final class Config {
     /**
      * Returns {@link #lan()} with memberlist's default failure detector, for comparisons. It has Lifeguard, fixed
      * timeouts and memberlist's suspicion times, but no second opinions and no measured health, and it treats a refused
-     * connection as silence. With {@code healthMax} 1, {@code suspicionMaxMult} 1, {@code confirmations} 0 and no
+     * connection as no response. With {@code healthMax} 1, {@code suspicionMaxMult} 1, {@code confirmations} 0 and no
      * {@code buddySystem} it is plain SWIM.
      *
      * <p>Two things have no setting and stay: a probe ends early when nothing more can come, and a member is probed
-     * once more before it is given up. Guard streams, damping and forwarding are those of {@link #lan()}.
+     * once more before it is given up. Guard streams, the suppression of flapping members and forwarding are those of
+     * {@link #lan()}.
      */
     public static Config memberlist() {
         return new ConfigBuilder()

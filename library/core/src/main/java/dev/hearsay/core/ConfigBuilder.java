@@ -103,8 +103,8 @@ public final class ConfigBuilder {
     /**
      * The lower limit of the probe timeout for a member whose round trip is known. The wait is the smoothed round trip
      * plus four times its variation, kept between this and {@link #probeTimeout} (Jacobson, as in TCP; memberlist has a
-     * fixed timeout). Lowering it finds silence sooner, but asks others in vain whenever a member pauses for garbage
-     * collection. 0: always the whole {@code probeTimeout}. Default 100 ms (WAN 500 ms).
+     * fixed timeout). Lowering it detects a missing response sooner, but asks others in vain whenever a member pauses
+     * for garbage collection. 0: always the whole {@code probeTimeout}. Default 100 ms (WAN 500 ms).
      */
     public ConfigBuilder probeTimeoutFloor(Duration value) {
         probeTimeoutFloor = nanos("probeTimeoutFloor", value, 0);
@@ -112,8 +112,8 @@ public final class ConfigBuilder {
     }
 
     /**
-     * How many members are asked to ping one that is silent (SWIM's k; memberlist {@code IndirectChecks}). Each costs
-     * four packets per failed direct ping and makes false suspicions under packet loss rarer. 0: nobody is asked.
+     * How many members are asked to ping one that is not responding (SWIM's k; memberlist {@code IndirectChecks}). Each
+     * costs four packets per failed direct ping and makes false suspicions under packet loss rarer. 0: nobody is asked.
      * Default 3 (local 1).
      */
     public ConfigBuilder indirectProbes(int value) {
@@ -122,7 +122,7 @@ public final class ConfigBuilder {
     }
 
     /**
-     * Whether a silent member is also pinged over TCP, beside the indirect pings (memberlist {@code
+     * Whether a member that is not responding is also pinged over TCP, beside the indirect pings (memberlist {@code
      * DisableTcpPings}, inverted). It keeps members behind a network that drops UDP, and a refused connection ends
      * the probe early: the process is gone. Default true.
      */
@@ -202,9 +202,9 @@ public final class ConfigBuilder {
 
     /**
      * About how many members probe a suspect as soon as they hear of the suspicion (memberlist: none, each waits for
-     * the suspect's turn). Members that find it silent confirm within about a second. Members that find it alive tell
-     * it, so that it refutes at once. Each costs a ping and a stream. 0: nobody probes early, and suspects get no
-     * reminder. It also switches off the roll call after many failures, and the shorter suspicion among the last
+     * the suspect's turn). Members that get no response from it confirm within about a second. Members that find it
+     * alive tell it, so that it refutes at once. Each costs a ping and a stream. 0: nobody probes early, and suspects
+     * get no reminder. It also switches off the roll call after many failures, and the shorter suspicion among the last
      * survivors. Default 3.
      */
     public ConfigBuilder secondOpinions(int value) {
@@ -214,8 +214,9 @@ public final class ConfigBuilder {
 
     /**
      * How long a process may be gone. A suspect is given up if its machine refuses connections at the start, the middle
-     * and the end of this time, and another member accuses it too (memberlist waits as long as for a silent member). A
-     * restart that takes longer is seen as a failure. 0: a refusal counts as silence. Default 300 ms (WAN 3 s).
+     * and the end of this time, and another member accuses it too (memberlist waits as long as for a member that is not
+     * responding). A restart that takes longer is seen as a failure. 0: a refusal counts as no response. Default 300 ms
+     * (WAN 3 s).
      */
     public ConfigBuilder goneTimeout(Duration value) {
         goneTimeout = nanos("goneTimeout", value, 0);
@@ -253,7 +254,7 @@ public final class ConfigBuilder {
     }
 
     /**
-     * How long a dead member is still gossiped to, so that it can refute (memberlist {@code GossipToTheDeadTime}). 0:
+     * How long a failed member is still gossiped to, so that it can refute (memberlist {@code GossipToTheDeadTime}). 0:
      * not at all. Default 30 s (WAN 60 s, local 15 s).
      */
     public ConfigBuilder gossipToTheDead(Duration value) {
@@ -293,8 +294,8 @@ public final class ConfigBuilder {
     }
 
     /**
-     * How long a stream may be silent while it connects, asks and is answered (memberlist {@code TCPTimeout}). Above zero.
-     * Default 10 s (WAN 30 s, local 1 s).
+     * How long a stream may carry nothing while it connects, asks and is answered (memberlist {@code TCPTimeout}).
+     * Above zero. Default 10 s (WAN 30 s, local 1 s).
      */
     public ConfigBuilder streamTimeout(Duration value) {
         streamTimeout = nanos("streamTimeout", value, 1);
@@ -333,10 +334,10 @@ public final class ConfigBuilder {
     }
 
     /**
-     * The penalty, in thousandths of a flap, at which a member is damped: treated as failed until it is stable (RFC
-     * 2439, cutoff threshold). Coming back from failure without a restart costs 1000, and refuting a suspicion that
-     * several members shared costs 250. Lowering it damps a flapping member sooner. 0: nobody is damped, and no accuser
-     * loses its credibility. 0 to 1,000,000. Default 2000.
+     * The penalty, in thousandths of a flap, at which a member is suppressed for flapping: treated as failed until it
+     * is stable (RFC 2439, cutoff threshold). Coming back from failure without a restart costs 1000, and refuting a
+     * suspicion that several members shared costs 250. Lowering it suppresses a flapping member sooner. 0: nobody is
+     * suppressed, and no accuser loses its credibility. 0 to 1,000,000. Default 2000.
      */
     public ConfigBuilder flapThreshold(int value) {
         flapThreshold = range("flapThreshold", value, 0, 1_000_000);
@@ -344,7 +345,7 @@ public final class ConfigBuilder {
     }
 
     /**
-     * The penalty, in thousandths of a flap, at which a damped member is shown again (RFC 2439, reuse threshold).
+     * The penalty, in thousandths of a flap, at which a suppressed member is shown again (RFC 2439, reuse threshold).
      * Lowering it makes the member wait longer: the time is flapHalfLife × log2(penalty / flapReuse). Below
      * {@link #flapThreshold}. 1 to 1,000,000. Default 750.
      */
@@ -363,8 +364,8 @@ public final class ConfigBuilder {
     }
 
     /**
-     * Longest time that a damped member that answers is kept away after its last flap (RFC 2439, maximum hold-down time).
-     * A member whose flaps lie further apart is shown between them. Above zero. Default 45 s.
+     * Longest time that a suppressed member that answers is kept away after its last flap (RFC 2439, maximum hold-down
+     * time). A member whose flaps lie further apart is shown between them. Above zero. Default 45 s.
      */
     public ConfigBuilder flapMaxHold(Duration value) {
         flapMaxHold = nanos("flapMaxHold", value, 1);
@@ -378,9 +379,9 @@ public final class ConfigBuilder {
     }
 
     /**
-     * Most members that are remembered, dead ones included. A further one replaces a member that is gone. If all are
-     * live, it is counted and ignored. It bounds memory against a flood of invented names. At least 2. Default
-     * 1,048,576.
+     * Most members that are remembered, those that have failed or left included. A further one replaces a member that
+     * is gone. If all are live, it is counted and ignored. It bounds memory against a flood of invented names. At least
+     * 2. Default 1,048,576.
      */
     public ConfigBuilder maxMembers(int value) {
         maxMembers = range("maxMembers", value, 2, 1 << 24);
@@ -400,7 +401,7 @@ public final class ConfigBuilder {
         }
         if (flapThreshold != 0 && flapReuse >= flapThreshold) {
             throw new IllegalArgumentException("flapReuse " + flapReuse + " must be below flapThreshold "
-                    + flapThreshold + ": a member is damped at flapThreshold and shown again at flapReuse");
+                    + flapThreshold + ": a member is suppressed at flapThreshold and shown again at flapReuse");
         }
         return new Config(new ConfigBuilder(this));
     }

@@ -25,10 +25,11 @@ import java.time.Duration;
  * @param leastDeviation the lower limit of the standard deviation, above 0. Without it, a single late packet would
  *     raise a suspicion in a quiet cluster. Raising it delays detection by about 5.6 times as much at threshold 8.
  *     Default 100 ms (Akka)
- * @param acceptablePause how much longer than usual a member may be silent before phi begins to rise. Raising it delays
- *     detection as much, and lets longer garbage collections pass. 0: none. Default 3 s (Akka, Pekko)
- * @param timeout a fixed silence after which a member is suspected, instead of by phi. Choose well above what
- *     {@code docs/reference/configuration.md} says of the time from heartbeat to heartbeat. 0: by phi, the default
+ * @param acceptablePause how much longer than usual a member may go without a heartbeat before phi begins to rise.
+ *     Raising it delays detection as much, and lets longer garbage collections pass. 0: none. Default 3 s (Akka, Pekko)
+ * @param timeout a fixed time without a heartbeat after which a member is suspected, instead of by phi. Choose well
+ *     above what {@code docs/reference/configuration.md} says of the time from heartbeat to heartbeat. 0: by phi, the
+ *     default
  */
 public record HeartbeatConfig(
         Detector detector,

@@ -94,7 +94,7 @@ class LinksOverSocketsTest {
         }));
         client = nodes.start(Nodes.builder("client").config(Config.lan()));
         Nodes.contact(client, server);
-        assertEquals("cannot reach 'server': it refused the link: 'client' is not among its members", refusal());
+        assertEquals("cannot reach 'server': it refused to connect: 'client' is not among its members", refusal());
     }
 
     @Test

@@ -46,7 +46,7 @@ class OfflineStartTest {
                         Duration.ofSeconds(50),
                         () -> member.conditions().current().toString().contains("it is not ready, because"));
                 boolean blamesDns =
-                        member.conditions().current().toString().contains("the DNS look-up of a seed fails");
+                        member.conditions().current().toString().contains("the DNS lookup of a seed fails");
                 System.out.println(member.conditions().current());
                 System.out.println("ready: " + member.ready().isDone() + ", DNS fails: " + blamesDns);
             }

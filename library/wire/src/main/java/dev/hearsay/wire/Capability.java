@@ -32,7 +32,7 @@ public enum Capability {
     /** See {@link Peers.Ability#COMPACT_ACKS}. */
     COMPACT_ACKS("compact-acks"),
 
-    /** It accepts links, which carry requests and topics. */
+    /** It accepts connections from members, which carry requests and topics. */
     LINKS("links"),
 
     /** It votes on claims, and on leases if it is a voter. */
@@ -44,7 +44,9 @@ public enum Capability {
     /** It keeps tickets for counters and sets, and its clears say which counts they have seen. */
     TICKETS("tickets"),
 
-    /** It relays links between other members, and accepts relayed links unless its certificates bind names. */
+    /**
+     * It relays connections between other members, and accepts relayed connections unless its certificates bind names.
+     */
     TUNNELS("tunnels"),
 
     /** It passes on a batch whose route has more than 32 members. No member asks, but the constant keeps its bit. */
@@ -53,7 +55,7 @@ public enum Capability {
     /** See {@link Peers.Ability#WAVES}. */
     WAVES("waves"),
 
-    /** It answers requests about shared state on links. Only members of 0.10.0 ask. */
+    /** It answers requests about shared state on those connections. Only members of 0.10.0 ask. */
     STATE_LINKS("state-links"),
 
     /** Its maps of partitions can follow {@link Trailer#NOT_SERVING}, and it takes turns at locks. Only members of 0.10.0 ask. */

@@ -122,7 +122,7 @@ public final class LinkCodec {
         int length = bytes.getInt(start) & ~ENCRYPTED;
         if (length < 0 || length > MAX_CONTENT_BYTES + TRAILER_BYTES) {
             throw new WireException(
-                    DropReason.TOO_LONG, "a link's record has more than " + MAX_CONTENT_BYTES + " bytes");
+                    DropReason.TOO_LONG, "a connection's record has more than " + MAX_CONTENT_BYTES + " bytes");
         }
         return HEADER_BYTES + length;
     }
@@ -137,7 +137,7 @@ public final class LinkCodec {
         while (content.hasRemaining()) {
             int length = content.remaining() < Integer.BYTES ? -1 : content.getInt();
             if (length < 0 || length > content.remaining()) {
-                throw new WireException(DropReason.TRUNCATED, "a link's record ends inside a chunk");
+                throw new WireException(DropReason.TRUNCATED, "a connection's record ends inside a chunk");
             }
             int next = content.position() + length;
             chunks.accept(content.limit(next));
@@ -149,7 +149,7 @@ public final class LinkCodec {
         if (greeting.get() != Kind.LINK || greeting.get() != VERSION) {
             throw new WireException(
                     DropReason.MALFORMED,
-                    "no greeting of a link: the peer has another label or version, or does not admit this address");
+                    "no greeting on the connection: the peer has another label or version, or does not admit this address");
         }
         byte[] theirs = new byte[SALT_BYTES];
         greeting.get(theirs);
@@ -174,12 +174,12 @@ public final class LinkCodec {
         Keyring keyring = now.keyring();
         if ((record.getInt() & ENCRYPTED) == 0) {
             if (keyring != null && now.verifyIncoming()) {
-                throw new WireException(DropReason.NOT_ENCRYPTED, "the link is not encrypted");
+                throw new WireException(DropReason.NOT_ENCRYPTED, "the connection is not encrypted");
             }
             return record;
         }
         if (keyring == null) {
-            throw new WireException(DropReason.ENCRYPTED, "the link is encrypted, and this member has no key");
+            throw new WireException(DropReason.ENCRYPTED, "the connection is encrypted, and this member has no key");
         }
         return requireNonNull(in).decrypt(keyring, number, record);
     }

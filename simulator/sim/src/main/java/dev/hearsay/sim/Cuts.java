@@ -24,7 +24,10 @@ public final class Cuts {
         return add(new Cut(faults, "partition of " + some + " and " + others, some, others, true, Cut.Stops.ALL, -1));
     }
 
-    /** As {@link #partition}, but by a firewall's {@code REJECT}: new connections are refused, and open ones fall silent. */
+    /**
+     * As {@link #partition}, but by a firewall's {@code REJECT}: new connections are refused, and open ones carry
+     * nothing more.
+     */
     public Cut rejecting(Collection<SimNode> some, Collection<SimNode> others) {
         String text = "a firewall rejects between " + some + " and " + others;
         faults.note(-1, text);

@@ -155,7 +155,10 @@ public final class SimNode {
         return streamBytesSent;
     }
 
-    /** Returns the bytes of packets, streams and links that it has sent to other {@link Zones}, without IP's headers. */
+    /**
+     * Returns the bytes of packets, streams and connections that it has sent to other {@link Zones}, without IP's
+     * headers.
+     */
     public long bytesToOtherZones() {
         return bytesToOtherZones;
     }

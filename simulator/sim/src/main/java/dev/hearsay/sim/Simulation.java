@@ -198,9 +198,9 @@ public final class Simulation {
     }
 
     /**
-     * Sets the time the machine needs per input, from zero (healthy) to an hour. An input, which may be a chunk on a link,
-     * takes effect at the end of that time. Timers fire late, and at most {@value SimNode#SOCKET_PACKETS} packets wait. The setting survives a
-     * restart.
+     * Sets the time the machine needs per input, from zero (healthy) to an hour. An input, which may be a chunk on a
+     * connection, takes effect at the end of that time. Timers fire late, and at most {@value SimNode#SOCKET_PACKETS}
+     * packets wait. The setting survives a restart.
      *
      * @throws IllegalArgumentException if the time is out of range
      */
@@ -240,7 +240,7 @@ public final class Simulation {
         return this;
     }
 
-    /** Cuts the link between two nodes. The others still reach both, so neither may be declared failed. */
+    /** Cuts the network link between two nodes. The others still reach both, so neither may be declared failed. */
     public Simulation cutLink(int one, int other) {
         cuts().link(one, other);
         return this;
@@ -248,8 +248,8 @@ public final class Simulation {
 
     /**
      * Sets the shares of incoming and outgoing packets that the machine loses, each 0 to 1. Two zeros restore it. The
-     * {@link Invariants} excuse its verdicts and verdicts about it, but no other node may declare a healthy member dead
-     * because of it.
+     * {@link Invariants} excuse its verdicts and verdicts about it, but no other node may declare a healthy member
+     * failed because of it.
      */
     public Simulation degrade(int node, double lossIn, double lossOut) {
         faults.degrade(node(node), lossIn, lossOut);
@@ -428,7 +428,7 @@ public final class Simulation {
     }
 
     /**
-     * Returns how often a node declared a member dead that was up and reachable; 0 without {@link Invariants}. They
+     * Returns how often a node declared a member failed that was up and reachable; 0 without {@link Invariants}. They
      * allow such verdicts only in a few cases, such as packet loss, and only if they are taken back soon.
      */
     public int falseVerdicts() {

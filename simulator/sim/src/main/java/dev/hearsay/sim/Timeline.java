@@ -172,7 +172,10 @@ public final class Timeline {
         });
     }
 
-    /** Runs work of the machine's driver, such as reading from a link: at once, or as one more input if the machine is slow. */
+    /**
+     * Runs work of the machine's driver, such as reading from a connection: at once, or as one more input if the
+     * machine is slow.
+     */
     public void charge(SimNode node, Runnable work) {
         SimProcess process = node.process();
         if (process == null || !node.isSlow()) {

@@ -53,7 +53,7 @@ public record TasksBody(
             @Field("Those of them that are not done") List<String> waitsFor,
             @Field("The member that works on it, or empty") String holder,
 
-            @Field("One if it is done; more if both sides of a split did it")
+            @Field("One if it is done; more if both sides of a network partition did it")
             List<ResultBody> results,
 
             @Field("working, ready, blocked, failed, cancelled or done")

@@ -311,7 +311,7 @@ public enum Setting {
             file("").flag(
                             "-data-dir",
                             "DIR",
-                            "Keeps snapshot, shared state, services, keys and final models in this directory, unless their own flags say otherwise.")),
+                            "Keeps the peer list, shared state, services, keys and final models in this directory, unless their own flags say otherwise.")),
     MODEL_MAX_BYTES(number("model_max_bytes", "268435456", 1, 1L << 30)
             .flag(
                     "-model-max-bytes",
@@ -321,9 +321,10 @@ public enum Setting {
             .flag(
                     "-snapshot",
                     "FILE",
-                    "Saves the members and the last event seen in this file, to rejoin after a restart without repeating events.")
+                    "The peer list file: saves the members and the last event seen, to rejoin after a restart without repeating events.")
             .example("/var/lib/hearsay/snapshot")),
-    REJOIN(onOff("rejoin_after_leave", false).flag("-rejoin", "Rejoins the snapshot's members even after a leave.")),
+    REJOIN(onOff("rejoin_after_leave", false)
+            .flag("-rejoin", "Rejoins the members in the peer list file even after a leave.")),
     BROADCAST_TIMEOUT(time("broadcast_timeout", "5s")
             .raisedToOneSecond("BroadcastTimeout")
             .flag("-broadcast-timeout", "TIME", "Longest wait for a leave to be broadcast; at least 1s.")),
@@ -351,7 +352,7 @@ public enum Setting {
             .key("With detector=heartbeat: how many bytes of a packet describe other members, 1 to 60000.")),
     HEARTBEAT_TIMEOUT(time("heartbeat_timeout", "")
             .rule(HeartbeatConfig.DEFAULTS::withTimeout)
-            .key("With detector=heartbeat: suspects a member after this silence, regardless of phi.")
+            .key("With detector=heartbeat: suspects a member after this time without a heartbeat, regardless of phi.")
             .example("10s")),
     PHI_THRESHOLD(number("phi_threshold", "8", 1, 100)
             .flag(
@@ -365,7 +366,7 @@ public enum Setting {
             .key("With detector=heartbeat: the minimum standard deviation that phi assumes.")),
     PHI_ACCEPTABLE_PAUSE(time("phi_acceptable_pause", "3s")
             .rule(HeartbeatConfig.DEFAULTS::withAcceptablePause)
-            .key("With detector=heartbeat: a silence to tolerate, such as a garbage collection.")),
+            .key("With detector=heartbeat: a pause to tolerate, such as a garbage collection.")),
     STATE(
             onOff("state", true)
                     .flag(

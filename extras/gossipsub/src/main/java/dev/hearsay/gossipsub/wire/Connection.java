@@ -125,7 +125,7 @@ public final class Connection {
             heardAt = now;
         } else if (now - heardAt >= Bounds.SILENCE_NANOS) {
             throw new WireException(
-                    "the peer has been silent for " + TimeUnit.NANOSECONDS.toSeconds(Bounds.SILENCE_NANOS) + " s");
+                    "the peer has not responded for " + TimeUnit.NANOSECONDS.toSeconds(Bounds.SILENCE_NANOS) + " s");
         } else if (now - heardAt >= Bounds.KEEP_ALIVE_NANOS) {
             open.keepAlive();
         }

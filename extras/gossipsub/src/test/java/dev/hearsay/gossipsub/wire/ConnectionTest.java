@@ -337,7 +337,7 @@ class ConnectionTest {
         settle();
         assertEquals(List.of(GRAFT), b.rpcs);
 
-        assertFails("silent for 45 s", () -> {
+        assertFails("not responded for 45 s", () -> {
             for (int second = 0; second < 47; second++) {
                 b.connection.tick(now + SECONDS.toNanos(second));
             }

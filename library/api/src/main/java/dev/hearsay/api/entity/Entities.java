@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Objects that are loaded from a database by key, each on one member, which runs the key's requests one at a time.
- * <b>During a split, each side can have an owner</b>, so make writes conditional, as with a version column.
+ * <b>During a network partition, each side can have an owner</b>, so make writes conditional, as with a version column.
  *
  * <pre>{@code
  * Entities<Auction> auctions = cluster.entities("auction", repository::load)

@@ -14,7 +14,8 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>A cooldown is an entry with a time to live in the shared map {@value #MAP}. It is written to a majority of
  * the voters that share state, and read from a majority, so it outlives a holder that crashes or is cut off. Without
- * such voters, the first three live members by name all take their place, and each side of a split has its own.
+ * such voters, the first three live members by name all take their place, and each side of a network partition has its
+ * own.
  *
  * <p>Any thread may call any method, and none blocks.
  */

@@ -14,7 +14,7 @@ public final class LeaseException extends RuntimeException implements HearsayFai
         this(message, false, true);
     }
 
-    /** Creates a failure without a stack, which would show only the member's loop. */
+    /** Creates a failure without a stack, which would show only the member's event loop. */
     public LeaseException(String message, boolean mayHaveTakenEffect, boolean retryMayHelp) {
         super(message, null, true, false);
         this.mayHaveTakenEffect = mayHaveTakenEffect;

@@ -18,7 +18,8 @@ import java.util.function.Consumer;
  * <ul>
  *   <li>A {@link Lease} <b>never has two holders</b>. It needs a majority of the voters that the member's builder names,
  *       so it may have none.
- *   <li>A {@link Claim} <b>has a holder on each side of a split</b>. It needs no setting, and asks all live members.
+ *   <li>A {@link Claim} <b>has a holder on each side of a network partition</b>. It needs no setting, and asks all live
+ *       members.
  * </ul>
  *
  * <pre>{@code
@@ -31,7 +32,7 @@ import java.util.function.Consumer;
  * }</pre>
  *
  * <p>If a lease's {@code close()} returns normally, every later holder reads the writes to
- * {@linkplain dev.hearsay.api.State shared state} that completed under it, apart from facts and those of
+ * {@linkplain dev.hearsay.api.State shared state} that completed under it, apart from per-member values and those of
  * {@code confirmedBy(0)}. A member's writes therefore wait for half of the voters while it holds a lease. Claims promise this
  * only among connected members. Shared state checks no token, so a paused holder's write, or one that has failed, can still
  * replace a later holder's value. Keep what must be unique in a database that checks the token.
@@ -98,9 +99,15 @@ public interface Leases {
         void run(Claim claim) throws Exception;
     }
 
-    /** Runs jobs under claims. <b>Each side of a split may run the job.</b> Any thread may call any method, and none blocks. */
+    /**
+     * Runs jobs under claims. <b>Each side of a network partition may run the job.</b> Any thread may call any method,
+     * and none blocks.
+     */
     interface WithClaims {
-        /** Like {@link Leases#lead}, under the claim of that name. When two leaders meet after a split, one is interrupted. */
+        /**
+         * Like {@link Leases#lead}, under the claim of that name. When two leaders meet after a network partition, one
+         * is interrupted.
+         */
         Cluster.Subscription lead(String name, ClaimJob job);
 
         /**
@@ -236,8 +243,8 @@ public interface Leases {
 
     /**
      * Chooses claims for {@code lead} and {@code every}. Such jobs need neither voters nor stable member names, and keep running
-     * when the cluster shrinks to one member. <b>Each side of a split may run the job.</b> All members must make the same choice
-     * for a job, because a lease does not exclude a claim.
+     * when the cluster shrinks to one member. <b>Each side of a network partition may run the job.</b> All members must
+     * make the same choice for a job, because a lease does not exclude a claim.
      */
     default WithClaims withClaims() {
         throw new UnsupportedOperationException("these leases cannot run jobs under claims");
@@ -253,9 +260,9 @@ public interface Leases {
      * that begin with it: while one member holds {@code src/}, no other gets {@code src/Main.java}. One member's own claims
      * may overlap in this way.
      *
-     * <p>Every live member must agree, so the call waits for a silent one until that counts as failed. A member
-     * that is still alone waits for a join that is under way. It fails with {@link LeaseException} after 30 s. Members of Serf and of releases without claims
-     * are not asked.
+     * <p>Every live member must agree, so the call waits for one that is not responding until it is declared failed. A
+     * member that is still alone waits for a join that is under way. It fails with {@link LeaseException} after 30 s.
+     * Members of Serf and of releases without claims are not asked.
      */
     CompletableFuture<Optional<Claim>> tryClaim(Collection<String> names);
 

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 
 /**
- * A member's limits for requests, and for the links that carry requests and topics. Start from {@link #DEFAULTS}.
+ * A member's limits for requests, and for the connections that carry requests and topics. Start from {@link #DEFAULTS}.
  * All values are positive, and times are at most a day.
  *
  * <p>A member on real sockets lowers the default byte limits to fit a small heap. Changing either byte limit turns that off
@@ -17,7 +17,7 @@ import java.time.Duration;
  * @param maxBufferedBytes the most bytes for all members together, in each of three places: waiting to be sent,
  *     partly received, and with handlers. Topics keep up to a quarter of this for history and repairs
  * @param maxLinks the most connections, opened and accepted
- * @param idleTimeout an unused or stalled link closes after one to two such periods
+ * @param idleTimeout an unused or stalled connection closes after one to two such periods
  */
 public record MessageConfig(
         Duration timeout,
@@ -26,7 +26,7 @@ public record MessageConfig(
         long maxBufferedBytes,
         int maxLinks,
         Duration idleTimeout) {
-    /** 10 s, 16,384 requests and 64 MiB in flight, 256 MiB buffered, 1,024 links, one idle minute. */
+    /** 10 s, 16,384 requests and 64 MiB in flight, 256 MiB buffered, 1,024 connections, one idle minute. */
     public static final MessageConfig DEFAULTS =
             new MessageConfig(Duration.ofSeconds(10), 16_384, 64L << 20, 256L << 20, 1024, Duration.ofMinutes(1));
 

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * Which members have each partition. The same members and settings give the same map, in any order and in every
  * release. Members appear by name. The map and its lists are immutable, and nothing may be null.
  *
- * <p>Members take part while they are alive, suspected, damped or restarting. Partitions are numbered from 0, and a number
- * out of range throws {@link IllegalArgumentException}.
+ * <p>Members take part while they are alive, suspected, suppressed for flapping or restarting. Partitions are numbered
+ * from 0, and a number out of range throws {@link IllegalArgumentException}.
  */
 public final class PartitionMap {
     private final PartitionSettings settings;

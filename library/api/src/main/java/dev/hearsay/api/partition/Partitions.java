@@ -30,16 +30,16 @@ import java.util.function.IntFunction;
  *         .amongHolders()
  *         .onAcquire(number, (partition, received) -> hits.put(partition, received.orElse(0L)))
  *         .onRelease(number, partition -> hits.remove(partition))
- *         .onConflict(number, Math::max) // after a split; counts low rather than twice
+ *         .onConflict(number, Math::max) // after a network partition; counts low rather than twice
  *         .onRequest(add, request -> hits.merge(request.partition(), request.payload(), Long::sum))
  *         .build();
  * long total = partitions.request("alice", add, 1L).join(); // runs on the owner of "alice"
  * }</pre>
  *
  * <p>The {@link PartitionMap} follows the cluster's members. Each member computes it from its own member list, so
- * <b>a partition has an owner on each side of a split</b>.
+ * <b>while the network is partitioned, a partition has an owner on each side</b>.
  *
- * <p>Until the member has {@linkplain Cluster#ready joined}, the map and the look-ups of owners throw a retryable
+ * <p>Until the member has {@linkplain Cluster#ready joined}, the map and the lookups of owners throw a retryable
  * {@link IllegalStateException}.
  *
  * <p>Any thread may call any method, and none blocks. Nothing may be null. Use {@link #map()} for several answers from
@@ -97,7 +97,8 @@ public interface Partitions extends AutoCloseable {
     /**
      * Sends a request to all of a key's {@linkplain #owners replicas}, and completes with the first {@code needed} replies;
      * see {@link Cluster#request(java.util.Collection, int, RequestType, Object)}. The replicas handle it with
-     * {@link Cluster#onRequest}. Each side of a split has its own replicas, so <b>a quorum can then read old data</b>.
+     * {@link Cluster#onRequest}. Each side of a network partition has its own replicas, so <b>a quorum can then read
+     * old data</b>.
      */
     default <Q, R> CompletableFuture<Map<String, R>> requestReplicas(
             String key, int needed, RequestType<Q, R> type, Q payload) {
@@ -250,7 +251,8 @@ public interface Partitions extends AutoCloseable {
         /**
          * Sets what starts work on a partition that this member owns. It gets the partition and the state that the former
          * owner's {@link #onRelease} returned. The state is empty at first and after a crash. A member that may not have
-         * been the only holder, as after a split or a long pause, releases the partition and acquires it again.
+         * been the only holder, as after a network partition or a long pause, releases the partition and acquires it
+         * again.
          *
          * <p>No handler runs until the action has returned. If the action throws, the partition's requests fail, and the
          * member raises the condition {@code acquire_failing}. It calls {@link #onRelease}, ignores the outcome, and
@@ -300,8 +302,9 @@ public interface Partitions extends AutoCloseable {
         }
 
         /**
-         * Merges two states of one partition, as after a split, and turns the handoff on. Both holders release the
-         * partition. The owner then calls {@code merge(ours, theirs)} on the executor of {@link #onAcquire}, which gets the result.
+         * Merges two states of one partition, as after a network partition, and turns the handoff on. Both holders
+         * release the partition. The owner then calls {@code merge(ours, theirs)} on the executor of
+         * {@link #onAcquire}, which gets the result.
          *
          * @param merge gets the older state first, and never an empty one. The two may share a past, so prefer a union
          *     to a sum. If it throws or returns null, only the older state survives, and the member raises the
@@ -391,9 +394,9 @@ public interface Partitions extends AutoCloseable {
         Builder leaveTimeout(Duration timeout);
 
         /**
-         * Sets how long a silent member keeps its partitions after it is declared failed: zero to a day. It may only be
-         * paused. There is no wait if its machine reports that the process is gone. The map changes at once in both cases.
-         * Default: 15 s.
+         * Sets how long a member that is not responding keeps its partitions after it is declared failed: zero to a
+         * day. It may only be paused. There is no wait if its machine reports that the process is gone. The map changes
+         * at once in both cases. Default: 15 s.
          */
         default Builder failoverDelay(Duration delay) {
             throw new UnsupportedOperationException("this builder has no failover delay");

@@ -1,6 +1,8 @@
 package dev.hearsay.api.service;
 
-/** Which instances {@linkplain Services#prefer look-ups prefer}, by the members' tags {@code zone} and {@code region}. */
+/**
+ * Which instances {@linkplain Services#prefer lookups prefer}, by the members' tags {@code zone} and {@code region}.
+ */
 public enum Prefer {
     /** All instances are alike. */
     NONE,

@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * The services of all members. Every member holds the whole catalog, so a look-up reads memory. A service ends when its member fails or
- * leaves, and returns if the same process comes back.
+ * The services of all members. Every member holds the whole catalog, so a lookup reads memory. A service ends when its
+ * member fails or leaves, and returns if the same process comes back.
  *
  * <pre>{@code
  * Services services = cluster.services();
@@ -21,14 +21,16 @@ import java.util.function.Consumer;
  * <p>A member that loses at least half of its cluster at once, and at least two members, may be the one that is cut off. If a service
  * then has no healthy instance left, {@link #instances} and all that chooses among them keep the last known instances.
  *
- * <p>Until the member has its cluster's data, a look-up throws a retryable {@link IllegalStateException}, and watchers wait. The same
- * holds for an empty look-up at a member that has joined during a split, until an older member has told it the last known instances.
+ * <p>Until the member has its cluster's data, a lookup throws a retryable {@link IllegalStateException}, and watchers
+ * wait. The same holds for an empty lookup at a member that has joined during a network partition, until an older
+ * member has told it the last known instances.
  *
  * <p>Any thread may call any method, and none blocks. Returned collections are immutable. Names match in any letter case.
  *
- * <p>The future of a change completes when this member's look-ups show it. It fails with {@link IllegalArgumentException} above a limit or
- * for a check that the member cannot run. It fails with {@link IllegalStateException} if the member is closed, or if shared state is off or
- * full. A change that fails has no effect.
+ * <p>The future of a change completes when this member's lookups show it. It fails with
+ * {@link IllegalArgumentException} above a limit or for a check that the member cannot run. It fails with
+ * {@link IllegalStateException} if the member is closed, or if shared state is off or full. A change that fails has no
+ * effect.
  */
 public interface Services {
     /** In place of a service's id: the member itself, and thereby all its services. */

@@ -21,11 +21,11 @@ import java.time.Duration;
  * @param exchangeNanos how often a member compares its state with another, default 1 s. A comparison costs about 100
  *     bytes. Members whose acks show that they are in sync compare more rarely, and so do those in a flood of writes
  * @param bytesPerSecond the most bytes of entries that this member sends in all. The default, {@link #UNCAPPED},
- *     lets bulk writes go as fast as the link carries them, and gives gossip 8 MiB
+ *     lets bulk writes go as fast as the network link carries them, and gives gossip 8 MiB
  * @param peerBytesPerSecond the most bytes of entries that one member gets on request; default 4 MiB
  * @param maxEntries how many entries there may be, tombstones included; default 1,000,000. Other members' writes may
- *     exceed this and {@code maxBytes} by a tenth, and facts by a fifth. A member on real sockets lowers that default to
- *     one for each KiB of heap
+ *     exceed this and {@code maxBytes} by a tenth, and per-member values by a fifth. A member on real sockets lowers
+ *     that default to one for each KiB of heap
  * @param maxBytes how many bytes all entries may take in memory; default 256 MiB. A member on real sockets lowers that
  *     default to a third of the heap
  * @param maxValueBytes longest value of an entry, at most {@value #MOST_VALUE_BYTES}, default 65,536. What does not fit
@@ -34,12 +34,12 @@ import java.time.Duration;
  *     Beyond an eighth of it, writes complete later.
  *     Default 4 MiB
  * @param graceNanos how long a tombstone is kept beyond {@link dev.hearsay.core.Config#reapFailedAfterNanos()}, and how
- *     long a nearly full state keeps one that no silent member lacks; default 1 h
+ *     long a nearly full state keeps one, unless a member that is not responding lacks it; default 1 h
  * @param skewNanos how far this machine's clock may differ from most members' before the member warns and uses the
- *     pool's time instead. Default 1 min; less than a second counts as one. An expired entry gives up its value after
- *     twice this time
- * @param leaseNanos how long a member's own facts hold after it has last confirmed them, which it does at half that
- *     time; default 1 h
+ *     cluster's time instead. Default 1 min; less than a second counts as one. An expired entry gives up its value
+ *     after twice this time
+ * @param leaseNanos how long a member's own per-member values hold after it has last confirmed them, which it does at
+ *     half that time; default 1 h
  */
 public record StateConfig(
         boolean enabled,

@@ -143,7 +143,9 @@ public class AdmissionTest {
                 Arguments.of(new Write.MapPut("m", key, VALUE, 0), "key has 513 bytes: must be at most 512"),
                 Arguments.of(new Write.SetRemove("s", key), "element has 513 bytes: must be at most 512"),
                 Arguments.of(new Write.Fact(key, VALUE), "key has 513 bytes: must be at most 512"),
-                Arguments.of(new Write.Fact(Bytes.EMPTY, VALUE), "key of a fact is empty: must have 1 to 512 bytes"),
+                Arguments.of(
+                        new Write.Fact(Bytes.EMPTY, VALUE),
+                        "key of a per-member value is empty: must have 1 to 512 bytes"),
                 Arguments.of(
                         new Write.MapPut("m", KEY, Bytes.of(new byte[65_537]), 0),
                         "value has 65537 bytes: must be at most 65536 (maxValueBytes of the shared state)"),
@@ -200,7 +202,7 @@ public class AdmissionTest {
         }
         IllegalArgumentException refused = assertThrows(
                 IllegalArgumentException.class, () -> state.write(new Write.Fact(KEY, VALUE), 0, new Silent()));
-        assertEquals("this member has 32768 facts: there may be no more", refused.getMessage());
+        assertEquals("this member has 32768 per-member values: there may be no more", refused.getMessage());
         assertEquals(
                 1,
                 state.write(new Write.Fact(Replica.bytes("k0"), KEY), 0, new Silent())

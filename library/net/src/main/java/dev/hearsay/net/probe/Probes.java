@@ -51,9 +51,9 @@ public final class Probes {
             ask().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
             return "";
         } catch (TimeoutException e) {
-            return "the member's loop has not answered within " + PATIENCE.toMillis() + " ms";
+            return "the member's event loop has not answered within " + PATIENCE.toMillis() + " ms";
         } catch (ExecutionException e) {
-            return "the member's loop cannot answer: "
+            return "the member's event loop cannot answer: "
                     + Objects.requireNonNullElse(e.getCause(), e).getMessage();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -82,7 +82,7 @@ public final class SnapshotFile {
             }
             if (!disk.claim()) {
                 log.warn(
-                        "snapshot file {}: another member writes it, too, and overwrites this member's entries; give each a file of its own",
+                        "peer list file {}: another member writes it, too, and overwrites this member's entries; give each a file of its own",
                         file);
             }
             SnapshotFile snapshot = new SnapshotFile(file, remembered, disk);
@@ -92,7 +92,7 @@ public final class SnapshotFile {
             return snapshot;
         } catch (IOException e) {
             throw new HearsayException(
-                    "cannot read and write the snapshot file " + file + ": " + reason(e)
+                    "cannot read and write the peer list file " + file + ": " + reason(e)
                             + "; make it a file that this user may write, or start without one",
                     e);
         }
@@ -103,11 +103,11 @@ public final class SnapshotFile {
         try (InputStream in = Files.newInputStream(file)) {
             SnapshotContent remembered = SnapshotReader.read(in, rejoinAfterLeave, (why, line) -> {
                 if (++damaged[0] <= LOGGED_LINES) {
-                    log.warn("snapshot file {}: line {} is ignored, it {}", file, line, why);
+                    log.warn("peer list file {}: line {} is ignored, it {}", file, line, why);
                 }
             });
             if (damaged[0] > LOGGED_LINES) {
-                log.warn("snapshot file {}: {} more lines are ignored", file, damaged[0] - LOGGED_LINES);
+                log.warn("peer list file {}: {} more lines are ignored", file, damaged[0] - LOGGED_LINES);
             }
             return remembered;
         } catch (NoSuchFileException e) {
@@ -121,7 +121,7 @@ public final class SnapshotFile {
             if (!SnapshotReader.isSnapshot(in)) {
                 throw new HearsayException(
                         file
-                                + " is not a snapshot, but another program's file, and is left as it is; choose another file, or move this one away",
+                                + " is not a peer list file, but another program's file, and is left as it is; choose another file, or move this one away",
                         null);
             }
         }
@@ -130,9 +130,9 @@ public final class SnapshotFile {
     /** Keeps a copy of a damaged file, which may still be of use to a person. */
     private static void keep(Path file, SnapshotLog disk) {
         try {
-            log.warn("snapshot file {}: is rewritten. The damaged file is kept as {}", file, disk.keep());
+            log.warn("peer list file {}: is rewritten. The damaged file is kept as {}", file, disk.keep());
         } catch (IOException e) {
-            log.warn("snapshot file {}: is rewritten. The damaged file could not be kept: {}", file, reason(e));
+            log.warn("peer list file {}: is rewritten. The damaged file could not be kept: {}", file, reason(e));
         }
     }
 

@@ -72,9 +72,9 @@ final class SnapshotWriter {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            log.warn("snapshot file {}: the thread that writes it was interrupted: nothing more is remembered", file);
+            log.warn("peer list file {}: the thread that writes it was interrupted: nothing more is remembered", file);
         } catch (IOException e) {
-            log.warn("snapshot file {}: cannot be closed: {}", file, e.getMessage());
+            log.warn("peer list file {}: cannot be closed: {}", file, e.getMessage());
         } finally {
             ended.complete(null);
         }
@@ -108,14 +108,14 @@ final class SnapshotWriter {
             behind = false;
             if (failing) {
                 failing = false;
-                log.info("snapshot file {}: written again", file);
+                log.info("peer list file {}: written again", file);
             }
         } catch (IOException e) {
             behind = true;
             failing = true;
             failures.incrementAndGet();
             log.warn(
-                    "snapshot file {}: cannot be written, tried again in {} s: {}",
+                    "peer list file {}: cannot be written, tried again in {} s: {}",
                     file,
                     RETRY_MILLIS / 1000,
                     e.getMessage());

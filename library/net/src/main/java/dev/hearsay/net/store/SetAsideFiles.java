@@ -35,7 +35,7 @@ public final class SetAsideFiles {
     /** Saves the entries, and returns a sentence for the log that says where they are, or why they are nowhere. */
     public String save(List<Entry> entries) {
         if (entries.stream().allMatch(entry -> entry.id().kind() == StateKind.FACT)) {
-            return "Facts are not saved: their member writes them again";
+            return "Per-member values are not saved: their member writes them again";
         }
         try {
             Path target = file;

@@ -236,7 +236,7 @@ class SnapshotFileTest {
             Files.writeString(file, content);
             HearsayException refused =
                     assertThrows(HearsayException.class, () -> SnapshotFile.open(file, false, Thread::new));
-            assertTrue(String.valueOf(refused.getMessage()).contains(file + " is not a snapshot"), refused::toString);
+            assertTrue(String.valueOf(refused.getMessage()).contains(file + " is not a peer list"), refused::toString);
             assertEquals(content, Files.readString(file));
         }
     }

@@ -139,7 +139,7 @@ record BootstrapRule(
         if (amongPods && !seeds.silent().isEmpty()) {
             return new Row(
                     FOREVER,
-                    ", and may not start a new one because a silent pod may have the data",
+                    ", and may not start a new one because a pod that is not responding may have the data",
                     ": " + some(seeds.silent()),
                     "First " + SilentMembers.ifStopped("delete that pod"));
         }

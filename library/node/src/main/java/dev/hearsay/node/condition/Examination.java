@@ -56,7 +56,7 @@ final class Examination {
                 notes.add(new Finding(
                         "",
                         "member_gone",
-                        "'" + name + "' has failed, and the complete list of seeds no longer has it, or another member"
+                        "'" + name + "' has failed, and the authoritative list no longer has it, or another member"
                                 + " has its address",
                         "none is needed. 'hearsay force-leave -prune' removes it from the list"));
             } else if (member.status() != ClusterMember.Status.LEFT) {
@@ -73,7 +73,7 @@ final class Examination {
 
     private static String silence(String name, NodePresence presence) {
         return presence.possibleSplit().members().contains(name)
-                ? "it fell silent with half of the cluster or more"
+                ? "it stopped responding together with half of the cluster or more"
                 : "it does not answer";
     }
 

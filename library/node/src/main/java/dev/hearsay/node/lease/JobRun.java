@@ -44,7 +44,7 @@ final class JobRun {
     String describeLoss() {
         return grant instanceof Handle.OfLease
                 ? "The lease has ended: check that a majority of the voters is reachable"
-                : "The claim has ended: another member took it during a split or a pause";
+                : "The claim has ended: another member took it during a network partition or a pause";
     }
 
     /** Calls the action once, on the loop or on the job's thread. */

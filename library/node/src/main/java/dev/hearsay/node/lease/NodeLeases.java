@@ -448,7 +448,7 @@ public final class NodeLeases implements Leases, HandsOver {
         if (voters.names().isEmpty()) {
             throw new IllegalStateException(
                     "no lease '" + name + "': " + Surveys.NO_VOTERS
-                            + ": use withClaims() for every and lead, or tryClaim for a lock, if each side of a split may have a holder");
+                            + ": use withClaims() for every and lead, or tryClaim for a lock, if each side of a network partition may have a holder");
         }
     }
 

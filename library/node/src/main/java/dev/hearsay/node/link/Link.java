@@ -231,7 +231,7 @@ public final class Link {
     }
 
     private void goDown(String reason) {
-        log.debug("the link to '{}' is down: {}", member, reason);
+        log.debug("the connection to '{}' is down: {}", member, reason);
         replaced = check != null && check.handOver();
         discard();
         links.onDown(this, reason);
@@ -603,7 +603,7 @@ public final class Link {
         } else if (phase == Phase.RETIRING && type == ChunkTypes.BYE) {
             onRetired();
         } else if (type == ChunkTypes.REFUSE) {
-            fail("it refused the link: " + chunk.restAsText());
+            fail("it refused to connect: " + chunk.restAsText());
         } else {
             fail("it sent an unexpected chunk of type " + type);
         }

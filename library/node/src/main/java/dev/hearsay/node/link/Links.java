@@ -256,7 +256,7 @@ public final class Links {
         makeRoom();
         if (isFull()) {
             throw new OverloadedException(
-                    member, "cannot open a link to '" + member + "': maxLinks is " + config.maxLinks());
+                    member, "cannot open a connection to '" + member + "': maxLinks is " + config.maxLinks());
         }
         return add();
     }

@@ -67,7 +67,7 @@ final class Tunnel implements Connection {
             // Nothing may follow a gap.
             overflowed = true;
             links.counters.add(LinkCount.LINK_FRAMES_DROPPED, 1);
-            links.loop.execute(() -> fail("the link to '" + carrier.member() + "' has no room for it"));
+            links.loop.execute(() -> fail("the connection to '" + carrier.member() + "' has no room for it"));
         }
     }
 

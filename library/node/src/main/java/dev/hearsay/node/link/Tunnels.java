@@ -119,7 +119,7 @@ final class Tunnels implements Links.Receiver {
     public void onDown(Link link, String reason) {
         for (Tunnel tunnel : List.copyOf(open.values())) {
             if (tunnel.carrier == link) {
-                tunnel.fail("the link to the relay '" + link.member() + "' is down: " + reason);
+                tunnel.fail("the connection to the relay '" + link.member() + "' is down: " + reason);
             }
         }
     }

@@ -124,7 +124,7 @@ final class HandoffLog {
 
     void failedOver(String member) {
         log.info(
-                "{}: {} has been silent for the failoverDelay of {} ms. Its partitions of '{}' start without state",
+                "{}: {} has not responded for the failoverDelay of {} ms. Its partitions of '{}' start without state",
                 host.name(),
                 member,
                 settings.failoverDelay().toMillis(),

@@ -38,7 +38,7 @@ interface HandoffOutbox {
     enum Discard {
         /** The owner keeps the older copy, and drops one that it has fetched. */
         CONFLICT(
-                "another member had an older state, as after a split. Use onConflict instead of onConflictKeepOlder to merge them"),
+                "another member had an older state, as after a network partition. Use onConflict instead of onConflictKeepOlder to merge them"),
         /** This member drops its own copy for an older one. */
         OUTRANKED(CONFLICT.reason),
         MERGE_FAILED("onConflict has failed"),

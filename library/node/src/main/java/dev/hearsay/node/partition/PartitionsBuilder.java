@@ -316,7 +316,8 @@ final class PartitionsBuilder implements Partitions.Builder {
                     + "selection");
         }
         if (releasesData && onConflict == null && !keepsOlder) {
-            missing.add("A split leaves two copies of what onRelease returns: add onConflict((older, newer) -> ...) to "
+            missing.add("A network partition leaves two copies of what onRelease returns: "
+                    + "add onConflict((older, newer) -> ...) to "
                     + "merge them, or onConflictKeepOlder() to lose the newer one's writes. If there is no data, use "
                     + "onReleaseWithoutData");
         }

@@ -122,7 +122,7 @@ final class Absentees {
             setRefused(absentee.name(), refusal);
             if (absentee.evidence() == Evidence.NONE) {
                 log.info(
-                        "member '{}' learns that '{}' at {} is silent and may still run",
+                        "member '{}' learns that '{}' at {} is not responding and may still run",
                         context.name(),
                         absentee.name().replaceAll("\\p{Cc}+", " "),
                         absentee.address());

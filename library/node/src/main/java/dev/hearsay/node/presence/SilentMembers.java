@@ -9,7 +9,7 @@ public final class SilentMembers {
 
     /** Returns a remedy that demands the evidence before the step, such as "restart it". */
     public static String ifStopped(String step) {
-        return "check the network, because a silent member may be running beyond a split."
+        return "check the network, because a member that is not responding may be running beyond a network partition."
                 + " Only if its process has stopped, " + step;
     }
 }

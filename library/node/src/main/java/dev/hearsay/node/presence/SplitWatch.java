@@ -68,8 +68,9 @@ final class SplitWatch {
             loop.conditions()
                     .raise(
                             ConditionKind.SPLIT_SUSPECTED,
-                            "its cluster has lost at least half of its members at once, and it cannot tell a split from"
-                                    + " their failure. Look-ups that would be empty get their last known instances",
+                            "its cluster has lost at least half of its members at once, and it cannot tell a network"
+                                    + " partition from their failure. Lookups that would be empty get their last"
+                                    + " known instances",
                             SilentMembers.ifStopped("force-leave it"));
         } else {
             loop.conditions().clear(ConditionKind.SPLIT_SUSPECTED);

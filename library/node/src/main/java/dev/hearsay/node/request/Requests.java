@@ -34,7 +34,7 @@ public final class Requests implements HandsOver, Links.Receiver {
     /** Begins the name of a request that carries the application's request to a key. */
     public static final String TO_KEY = "hearsay.partitions.request/";
 
-    static final String QUEUE_FULL = "the link's queue has reached maxBytesInFlight or maxBufferedBytes";
+    static final String QUEUE_FULL = "the connection's queue has reached maxBytesInFlight or maxBufferedBytes";
 
     /** The body of the refusal of a member that leaves. Its type is "overloaded". */
     static final byte[] LEAVING = {1};

@@ -13,7 +13,7 @@ public enum SeedAnswer {
     /** A paused or overloaded member hangs in this way. */
     STALLED("a seed accepts connections but does not answer", "resume or stop that process, or remove the seed"),
     /** DNS has timed out or reported an error. "No such name" is an answer, and makes a seed absent. */
-    LOOKUP_FAILED("the DNS look-up of a seed fails", "repair DNS, or remove the seed"),
+    LOOKUP_FAILED("the DNS lookup of a seed fails", "repair DNS, or remove the seed"),
     /** The {@code ready=} name lists the address, and this member has met no member there. */
     READY_UNMET(
             "DNS lists a ready pod that this member has not met",

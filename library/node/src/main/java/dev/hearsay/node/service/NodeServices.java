@@ -259,7 +259,7 @@ public final class NodeServices implements Services, HandsOver {
                     .conditions()
                     .raise(
                             ConditionKind.CATALOG_UNKNOWN,
-                            "look-ups fail, because " + CatalogUnknown.CAUSE,
+                            "lookups fail, because " + CatalogUnknown.CAUSE,
                             CatalogUnknown.remedy(names));
             if (!hasRefused) {
                 hasRefused = true;

@@ -55,7 +55,7 @@ final class PreferenceTracker {
                     .conditions()
                     .raise(
                             ConditionKind.ZONE_UNKNOWN,
-                            "look-ups should prefer its " + tag + ", but it has no tag '" + tag + "'",
+                            "lookups should prefer its " + tag + ", but it has no tag '" + tag + "'",
                             "set the tag, or remove the setting 'prefer'");
         } else {
             context.loop().conditions().clear(ConditionKind.ZONE_UNKNOWN);

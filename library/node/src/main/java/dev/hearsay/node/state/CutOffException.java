@@ -12,7 +12,7 @@ public final class CutOffException extends HearsayStateException {
         super(
                 Verdict.NOT_NOW,
                 "nothing was written: member '" + member + "' is cut off, and the write needs a copy at another member."
-                        + " Try again later or at another member. All others are silent: "
+                        + " Try again later or at another member. No other member is responding: "
                         + SilentMembers.ifStopped("force-leave it"));
     }
 }

@@ -140,7 +140,7 @@ public final class StateWriter {
     private static Bytes factKey(String key) {
         Bytes bytes = KeyText.bytes(key);
         if (ReservedFacts.contains(bytes)) {
-            throw new IllegalArgumentException("the fact '" + key + "' is reserved for Hearsay: choose another key");
+            throw new IllegalArgumentException("the key '" + key + "' is reserved for Hearsay: choose another key");
         }
         return bytes;
     }

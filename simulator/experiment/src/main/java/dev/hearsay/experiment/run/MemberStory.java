@@ -92,7 +92,7 @@ final class MemberStory {
                     case "MemberJoined" -> "has joined";
                     case "MemberUpdated" -> "has other metadata";
                     case "MemberRefuted" -> "has refuted";
-                    case "MemberDamped" -> "is damped: it has failed too often";
+                    case "MemberDamped" -> "is suppressed for flapping: it has failed too often";
                     case "MemberLeaving" -> "is leaving";
                     case "MemberLeft" -> "has left";
                     case "MemberReaped" -> "is forgotten";

@@ -492,8 +492,8 @@ public final class SimulatedClusters implements AutoCloseable {
     }
 
     /**
-     * Resolves the host names of seeds that are not a machine's own. The function is called for each look-up, and returns the
-     * indexes of machines. An empty list means that there is no such name, which is the default.
+     * Resolves the host names of seeds that are not a machine's own. The function is called for each lookup, and
+     * returns the indexes of machines. An empty list means that there is no such name, which is the default.
      */
     public SimulatedClusters dns(Function<String, List<Integer>> records) {
         dns = Objects.requireNonNull(records, "records is null");
@@ -510,10 +510,10 @@ public final class SimulatedClusters implements AutoCloseable {
         return timeline.addBalancer(() -> simulation.node(choice.getAsInt())).toString();
     }
 
-    /** Makes the machine's look-ups of host names fail, as without a DNS server, or work again. */
+    /** Makes the machine's lookups of host names fail, as without a DNS server, or work again. */
     public SimulatedClusters failLookups(int node, boolean fail) {
         machine(node).lookupsFail = fail;
-        return note(node, fail ? "look-ups fail" : "look-ups work");
+        return note(node, fail ? "lookups fail" : "lookups work");
     }
 
     /** Gives a machine a wrong gossip key, or the right one again. Machines with the wrong key admit only each other. */

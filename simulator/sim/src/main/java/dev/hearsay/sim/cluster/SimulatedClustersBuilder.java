@@ -132,7 +132,7 @@ public final class SimulatedClustersBuilder {
         return this;
     }
 
-    /** Sets the limits of requests and links. Default {@link MessageConfig#DEFAULTS}. */
+    /** Sets the limits of requests and connections. Default {@link MessageConfig#DEFAULTS}. */
     public SimulatedClustersBuilder messages(MessageConfig value) {
         messages = value;
         return this;
@@ -163,7 +163,10 @@ public final class SimulatedClustersBuilder {
         return this;
     }
 
-    /** Counts the bytes of push/pulls and other exchanges in {@code streamBytesSent()}, beside those of links. That costs time. */
+    /**
+     * Counts the bytes of push/pulls and other exchanges in {@code streamBytesSent()}, beside those of the connections
+     * for requests and topics. That costs time.
+     */
     public SimulatedClustersBuilder countStreams() {
         streamsCounted = true;
         return this;

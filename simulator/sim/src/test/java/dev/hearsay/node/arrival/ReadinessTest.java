@@ -85,7 +85,7 @@ class ReadinessTest implements OneSeed {
         fill(0, "k");
         clusters.failLookups(1, true);
         var ready = start(1, "n0");
-        assertWaits(1, ready, "DNS look-up");
+        assertWaits(1, ready, "DNS lookup");
         clusters.failLookups(1, false);
         assertReadyWithData(1, ready, ofSeconds(7));
     }

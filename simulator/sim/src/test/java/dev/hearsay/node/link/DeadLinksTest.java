@@ -84,7 +84,7 @@ class DeadLinksTest {
         pool.run(Duration.ofMinutes(5));
         assertFalse(call.isDone());
         pool.dropConnections(1);
-        assertTrue(failure(call).getMessage().contains("silent"));
+        assertTrue(failure(call).getMessage().contains("received nothing"));
     }
 
     @Test

@@ -89,7 +89,7 @@ class RequestFaultsTest {
         pool.run(Duration.ofSeconds(1));
         assertFalse(cut.isDone());
         pool.heal().await(cut, LONG);
-        fails(pool, echo(pool.isolate(1), 1, 1), LONG, "its connection was silent");
+        fails(pool, echo(pool.isolate(1), 1, 1), LONG, "its connection received nothing");
         fails(pool, echo(pool, 1, 1), SOON, "it has failed");
         pool.heal().awaitAgreement(LONG);
         pool.await(echo(pool, 1, 1), SOON);

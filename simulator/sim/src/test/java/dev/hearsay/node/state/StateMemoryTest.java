@@ -351,7 +351,7 @@ class StateMemoryTest implements OneSeed {
 
         String warning = pool.cluster(0).conditions().current().toString();
         assertTrue(
-                warning.contains("counter entries of ended processes (50 %), expired values (25 %), "
+                warning.contains("counter entries of stopped processes (50 %), expired values (25 %), "
                         + "tombstones of deleted or expired values (15 %), live map entries (10 %)"),
                 warning);
     }

@@ -218,7 +218,10 @@ class RequestConformanceTest {
                 client.request("n1", "grow", ONE),
                 RequestException.class,
                 "reply was dropped: maxBufferedBytes is 100000");
-        fails(client.request("n1", "grow", new byte[2]), RequestException.class, "reply was dropped: the link's queue");
+        fails(
+                client.request("n1", "grow", new byte[2]),
+                RequestException.class,
+                "reply was dropped: the connection's queue");
         echoes(new byte[100_000]);
         assertEquals(0, stat(client, "links_failed"));
     }

@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
         },
         description = {
             "",
-            "Shows the shared state: maps, sets, counters, registers, and the facts that each member publishes about itself. put and delete change a fact of this agent, which lasts as long as the agent runs. watch shows every change "
+            "Shows the shared state: maps, sets, counters, registers, and facts, which are per-member values: each member publishes its own. put and delete change a fact of this agent, which lasts as long as the agent runs. watch shows every change "
                     + "until Ctrl-C.",
             "",
             "export saves all maps, sets, counters and registers in FILE. import checks FILE and writes its entries again: deleted keys "

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "",
             "Marks a failed member as left, so that nobody tries to reach it any more.",
-            "Use it only if you know that the process has stopped: a failed member may be running beyond a split. A member that hears this refutes it and stays.",
+            "Use it only if you know that the process has stopped: a failed member may be running beyond a network partition. A member that hears this refutes it and stays.",
             ""
         },
         footer = {"", "Examples:", "  hearsay force-leave web-7", "  hearsay force-leave -prune web-7"})

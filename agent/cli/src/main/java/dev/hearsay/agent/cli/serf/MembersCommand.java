@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
             "",
             "Lists the members that an agent knows: name, address, status and tags.",
             "The status is alive, leaving, left or failed. Expressions must match the whole value.",
-            "A failed member that is marked Damped answers, but has failed and come back too often.",
+            "A failed member that is marked Damped is suppressed for flapping: it answers, but has failed and come back too often.",
             ""
         },
         footer = {

@@ -39,7 +39,7 @@ public record FigureSample(
 
             @Field("What the score comes from") String healthReason,
 
-            @Field("Longest time that the member's loop was late, within a minute, in seconds")
+            @Field("Longest time that the member's event loop was late, within a minute, in seconds")
             double lagWorstMinuteSeconds,
 
             @Field("Last pause of the process, in seconds; 0 if there was none")

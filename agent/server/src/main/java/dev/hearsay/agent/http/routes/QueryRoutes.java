@@ -79,7 +79,7 @@ final class QueryRoutes {
             @Field("Members that the query names or matches, and that could not answer")
             List<Addressees.Absent> absent,
 
-            @Field("Whether no live member was silent; also true if nobody was asked")
+            @Field("Whether every live member has responded; also true if nobody was asked")
             boolean complete,
 
             @Field("From the question to the end, in seconds")

@@ -81,7 +81,7 @@ class ProbesTest {
         for (String path : List.of("/livez", "/readyz")) {
             HttpResponse<String> answer = ask(path, "GET");
             assertEquals(503, answer.statusCode());
-            assertEquals("the member's loop has not answered within 800 ms\n", answer.body());
+            assertEquals("the member's event loop has not answered within 800 ms\n", answer.body());
         }
     }
 
@@ -166,7 +166,7 @@ class ProbesTest {
             try {
                 HttpResponse<String> answer = ask(server.address(), "/livez", "GET", "*/*");
                 assertEquals(503, answer.statusCode());
-                assertTrue(answer.body().startsWith("the member's loop has not answered"), answer.body());
+                assertTrue(answer.body().startsWith("the member's event loop has not answered"), answer.body());
             } finally {
                 answered.countDown();
             }

@@ -14,7 +14,7 @@ export const WORDS = {
   set: { many: "Sets", key: "Element", value: "" },
   counter: { many: "Counters", key: "", value: "Value" },
   register: { many: "Registers", key: "", value: "Value" },
-  fact: { many: "Member facts", key: "Key", value: "Value" },
+  fact: { many: "Per-member values", key: "Key", value: "Value" },
 };
 
 const FOLDERS = { map: "maps", set: "sets", counter: "counters", register: "registers", fact: "facts" };

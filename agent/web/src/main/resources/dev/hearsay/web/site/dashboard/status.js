@@ -13,7 +13,7 @@ export const LOOKS = {
 };
 
 /** What "damped" means, for a reader who meets the word. */
-export const DAMPED = "damped: answers, but counts as failed until it is stable";
+export const DAMPED = "damped: answers, but is suppressed for flapping and counts as failed";
 
 /** The look of a status; one that this page does not know looks as left. */
 export function lookOf(status) {

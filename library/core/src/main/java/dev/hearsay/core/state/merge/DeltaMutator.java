@@ -71,7 +71,7 @@ public final class DeltaMutator {
             case Write.Delete delete -> deleted(delete.version());
             case Write.Restore restore -> restored(restore);
             case Write.RegisterClear clear -> deletions(id(StateKind.REGISTER, clear.register(), Bytes.EMPTY, 0), 0);
-            case Write.Fact _ -> throw new IllegalArgumentException("a fact is written by its owner");
+            case Write.Fact _ -> throw new IllegalArgumentException("a per-member value is written by its owner");
         };
     }
 

@@ -28,9 +28,9 @@ public final class OwnFacts {
     /** A member's facts are counted in groups, so that none takes the room of another. */
     enum Group {
         /** Enough for a fact about each connected user. A renewal writes all of them in one turn. */
-        APPLICATION(32_768, "facts"),
+        APPLICATION(32_768, "per-member values"),
         /** Those of services, caches and Hearsay's other capabilities. */
-        HEARSAY(1024, "services and other facts whose keys begin with 'hearsay.'"),
+        HEARSAY(1024, "services and other per-member values whose keys begin with 'hearsay.'"),
         /** Their callers have no future that a refusal could fail. */
         SUBSCRIPTIONS(StateKind.MAX_SUBSCRIPTION_FACTS, "subscriptions to topics");
 
@@ -78,7 +78,7 @@ public final class OwnFacts {
         Bytes key = write.key();
         if (key.length() == 0) {
             throw new IllegalArgumentException(
-                    "key of a fact is empty: must have 1 to " + EntryId.MAX_KEY_BYTES + " bytes");
+                    "key of a per-member value is empty: must have 1 to " + EntryId.MAX_KEY_BYTES + " bytes");
         }
         EntryId id = DeltaMutator.id(StateKind.FACT, self, key, 0);
         @Nullable Bytes value = write.value();

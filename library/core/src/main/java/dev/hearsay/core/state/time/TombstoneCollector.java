@@ -243,8 +243,9 @@ public final class TombstoneCollector {
     /** Returns a sentence for the writer to a full state. */
     public String whenRoomReturns(long now) {
         if (missedFrom != 0 && table.firstEndStamp() > missedFrom && table.size() > table.live()) {
-            return "Deleted entries keep their place while a member is silent, and for ten minutes after its return,"
-                    + " because it would bring them back. If its process has stopped, run 'hearsay force-leave NAME'";
+            return "Deleted entries keep their place while a member is not responding, and for ten minutes after its"
+                    + " return, because it would bring them back. If its process has stopped,"
+                    + " run 'hearsay force-leave NAME'";
         }
         String rule = "A deleted entry frees its place after " + minutes(leastAgeMillis());
         if (!hasOnlyCopy() && table.size() > table.live()) {

@@ -50,8 +50,8 @@ public final class BackupFile {
                     Verdict.REFUSED,
                     file + " has a backup of "
                             + Instant.ofEpochMilli(earlier.takenMillis()).truncatedTo(ChronoUnit.SECONDS)
-                            + " whose writes this member may never have received, as during a split, or after a"
-                            + " restart with old state files or none."
+                            + " whose writes this member may never have received, as during a network partition, or"
+                            + " after a restart with old state files or none."
                             + " Replacing it would lose " + lost + (lost == 1 ? " entry" : " entries")
                             + ". Import it first, export to another file, or replace it with " + option);
         }

@@ -59,7 +59,7 @@ public interface Quorum {
         @Override
         public String describe(Demand demand) {
             return demand.members().isEmpty()
-                    ? "it needs a copy at another member, and all others are silent: "
+                    ? "it needs a copy at another member, and no other member is responding: "
                             + SilentMembers.ifStopped("force-leave it")
                     : "it needs a copy at another member";
         }

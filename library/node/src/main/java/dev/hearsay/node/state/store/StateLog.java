@@ -74,7 +74,7 @@ public final class StateLog {
         } else if (event instanceof Event.StateTombstonesCut cut) {
             if (cutLines.pass(now)) {
                 log.warn(
-                        "member '{}' drops tombstones after {} minutes, because the shared state is nearly full here or at another member. If a member falls silent, writes can soon be refused: raise maxEntries, maxBytes or the heap{}",
+                        "member '{}' drops tombstones after {} minutes, because the shared state is nearly full here or at another member. If a member stops responding, writes can soon be refused: raise maxEntries, maxBytes or the heap{}",
                         node,
                         Duration.ofMillis(cut.ageMillis()).toMinutes(),
                         cutLines.takeHeldBack());

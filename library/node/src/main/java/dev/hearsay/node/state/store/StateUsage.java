@@ -35,7 +35,7 @@ record StateUsage(List<Entry> sample, boolean byBytes, long wallMillis, LongPred
         }
         String entries = StateKind.text(entry.id().kind()) + " entries";
         boolean perProcess = entry.id().owner() != 0 || entry.id().kind() == StateKind.FACT;
-        return perProcess && !isRunning.test(entry.writer()) ? entries + " of ended processes" : "live " + entries;
+        return perProcess && !isRunning.test(entry.writer()) ? entries + " of stopped processes" : "live " + entries;
     }
 
     private String largest(Function<Entry, String> group, int most) {

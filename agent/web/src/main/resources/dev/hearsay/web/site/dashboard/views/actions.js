@@ -66,7 +66,7 @@ async function forceLeave(app, name, prune, result) {
     [
       "All members will treat it as gone for good, and stop trying to reach it.",
       prune ? "They will forget it at once, along with its tags and history." : "They will list it as left for about a day.",
-      "This stops no process. Make sure that it has stopped, and is not running beyond a split.",
+      "This stops no process. Make sure that it has stopped, and is not running beyond a network partition.",
     ],
     "Force leave",
   );

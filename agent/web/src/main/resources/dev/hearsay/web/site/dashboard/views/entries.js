@@ -180,7 +180,7 @@ export class EntriesCard {
     const { type, name } = this.#at;
     if (this.form === null) {
       const writable = type === "fact" ? name === ownName(this.#app.state) : !name.startsWith(INTERNAL);
-      const why = type === "fact" ? "Only that member can change its facts." : `Hearsay keeps this ${type} for itself, so the page does not change it.`;
+      const why = type === "fact" ? "Only that member can change its values." : `Hearsay keeps this ${type} for itself, so the page does not change it.`;
       this.form = writable ? writeForm(type, (given, edited) => this.#write(given, edited)) : null;
       this.writing.replaceChildren(this.form?.element ?? el("p", { class: "quiet" }, why));
     }

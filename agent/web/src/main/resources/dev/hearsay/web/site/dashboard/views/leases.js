@@ -66,7 +66,7 @@ function skeleton(redraw) {
     voters: el("tbody", { id: "voters" }),
     majority: el("span", { class: "end quiet" }),
     leases: holderList("held-leases", "Leases", "Never two holders. A majority of the voters decides.", redraw),
-    claims: holderList("claims", "Claims", "One holder on each side of a split. All live members decide.", redraw),
+    claims: holderList("claims", "Claims", "One holder on each side of a network partition. All live members decide.", redraw),
   };
   search.addEventListener("input", () => {
     parts.leases.pager.reset();

@@ -95,7 +95,7 @@ function skeleton() {
     history: el("ol", { class: "events", id: "member-history" }),
     side: el("div", { class: "column" }),
   };
-  const factsCard = card("facts-title", "Facts in shared state", null, parts.shared);
+  const factsCard = card("facts-title", "Per-member values", null, parts.shared);
   factsCard.classList.add("data");
   parts.nearest = el("div", {}, el("h3", {}, "Nearest"), parts.near);
   parts.farthest = el("div", {}, el("h3", {}, "Farthest"), parts.far);
@@ -264,7 +264,7 @@ async function showFacts(app, parts, name) {
     const facts = answer.facts.filter((fact) => !SERVICE_FACTS.test(fact.key ?? ""));
     shownNow = [
       facts.length === 0
-        ? el("p", { class: "empty" }, answer.facts.length > 0 ? "The facts that describe its services are not listed." : "It has no facts.")
+        ? el("p", { class: "empty" }, answer.facts.length > 0 ? "The values that describe its services are not listed." : "It has no per-member values.")
         : el(
             "dl",
             { class: "facts" },

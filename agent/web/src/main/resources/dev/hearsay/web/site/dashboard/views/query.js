@@ -215,7 +215,7 @@ function resultsCard() {
 }
 
 function unanswered({ acked, done: { silent, absent } }) {
-  return [...silent.map((name) => ({ name, reason: acked.has(name) ? "acknowledged, but no handler answered" : "silent" })), ...absent];
+  return [...silent.map((name) => ({ name, reason: acked.has(name) ? "acknowledged, but no handler answered" : "not responding" })), ...absent];
 }
 
 function missingLine({ name, reason }) {

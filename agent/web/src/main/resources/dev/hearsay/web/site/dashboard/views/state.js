@@ -136,5 +136,5 @@ const EMPTY = {
   set: "None.",
   counter: "None.",
   register: "None.",
-  fact: "No member has facts.",
+  fact: "No member has per-member values.",
 };

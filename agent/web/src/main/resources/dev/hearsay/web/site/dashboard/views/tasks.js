@@ -135,7 +135,7 @@ function taskRow(task, view) {
 
 function summary({ stage, holder, results, waits_for: waitsFor }, last) {
   if (results.length > 1) {
-    return [el("strong", { class: "twice" }, `done ${results.length} times, in a split`)];
+    return [el("strong", { class: "twice" }, `done ${results.length} times, in a network partition`)];
   }
   if (results.length === 1) {
     return ["by ", shown(results[0].by)];

@@ -9,7 +9,7 @@ const TITLES = {
   set: "Add an element",
   counter: "Count",
   register: "Set the value",
-  fact: "Set a fact of this agent",
+  fact: "Set a per-member value of this agent",
 };
 const BUTTONS = { map: "Put", set: "Add", counter: "Add", register: "Set", fact: "Set" };
 
