@@ -5,9 +5,9 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Versions;
-import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.DenseMemberTable;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.MemberTable;
 import dev.hearsay.wire.DropCounters;
@@ -49,7 +49,7 @@ public final class TableBench {
             return records;
         });
         report.line("record", record, "bytes per member: name, address, tags, versions, claim");
-        List<Claim> claims = records.stream().map(Member::claim).toList();
+        List<MemberClaim> claims = records.stream().map(Member::claim).toList();
         double sent = new MemberlistSizes().of(new StreamMessage.PushPull(true, claims, null));
         report.line("push_pull", sent / members, "bytes per member, without the layer above");
         double least = Double.MAX_VALUE;
@@ -82,7 +82,7 @@ public final class TableBench {
         try {
             byte[] packet = codec.encode(announcement(i));
             Message.Alive alive = (Message.Alive) codec.decode(packet, 0, packet.length);
-            Claim claim = new Claim(
+            MemberClaim claim = new MemberClaim(
                     alive.node(),
                     alive.incarnation(),
                     alive.address(),

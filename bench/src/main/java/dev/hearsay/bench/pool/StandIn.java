@@ -3,7 +3,7 @@ package dev.hearsay.bench.pool;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.StreamMessage;
-import dev.hearsay.core.membership.Claim;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.wire.DropCounters;
 import dev.hearsay.wire.StreamCodec;
 import dev.hearsay.wire.StreamDecoder;
@@ -29,7 +29,7 @@ import java.util.function.Consumer;
 /** The name and the sockets of one played member. The {@link Twin} acts for it. */
 @SuppressWarnings("FutureReturnValueIgnored") // A write that fails is a loss, which the protocol handles.
 final class StandIn {
-    private final Claim claim;
+    private final MemberClaim claim;
     private final Receiver receiver;
     private final EventLoop loop;
     private final ChannelGroup sockets;
@@ -44,7 +44,7 @@ final class StandIn {
     }
 
     /** Binds the member's UDP socket and waits for that, so it must not be called on the loop. */
-    StandIn(Claim claim, EventLoop loop, Receiver receiver) {
+    StandIn(MemberClaim claim, EventLoop loop, Receiver receiver) {
         this.claim = claim;
         this.loop = loop;
         this.receiver = receiver;
@@ -65,7 +65,7 @@ final class StandIn {
         sockets.add(datagrams);
     }
 
-    Claim claim() {
+    MemberClaim claim() {
         return claim;
     }
 

@@ -8,10 +8,10 @@ import dev.hearsay.core.Message;
 import dev.hearsay.core.Node;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.Versions;
-import dev.hearsay.core.membership.Admission;
-import dev.hearsay.core.membership.Claim;
+import dev.hearsay.core.membership.AdmissionCheck;
 import dev.hearsay.core.membership.DenseMemberTable;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.experiment.spread.SharingDelegate;
@@ -54,7 +54,7 @@ final class World implements AutoCloseable {
     World(Address agent) {
         this.agent = agent;
         port = agent.port() + agent.ip()[1];
-        Claim first = claim(0);
+        MemberClaim first = claim(0);
         node = new Node(
                 new Identity(first.node(), first.address(), first.meta(), first.versions(), first.incarnation()),
                 Config.lan(),
@@ -62,7 +62,7 @@ final class World implements AutoCloseable {
                 new MemberlistSizes(),
                 SEED,
                 new AnnouncedPeers(),
-                Admission.ANYBODY,
+                AdmissionCheck.ANYBODY,
                 new SharingDelegate(StateConfig.DEFAULTS));
         twin = new Twin(node, loop, agent);
     }
@@ -81,7 +81,7 @@ final class World implements AutoCloseable {
                 })
                 .bind(port)
                 .syncUninterruptibly();
-        List<Claim> known = new ArrayList<>();
+        List<MemberClaim> known = new ArrayList<>();
         while (known.size() < members) {
             known.add(startMember());
         }
@@ -98,8 +98,8 @@ final class World implements AutoCloseable {
         // The first member is the twin's own.
         StandIn victim = running.remove(1 + random.below(running.size() - 1));
         victim.crash();
-        Claim gone = victim.claim();
-        Claim newcomer = startMember();
+        MemberClaim gone = victim.claim();
+        MemberClaim newcomer = startMember();
         List<Message> news = List.of(
                 new Member(newcomer, false, 0).toAlive(),
                 new Message.Suspect(gone.node(), gone.incarnation(), newcomer.node()),
@@ -122,14 +122,14 @@ final class World implements AutoCloseable {
         loop.parent().shutdownGracefully(0, 5, TimeUnit.SECONDS).syncUninterruptibly();
     }
 
-    private Claim startMember() {
+    private MemberClaim startMember() {
         StandIn member = new StandIn(claim(started++), loop, twin);
         twin.play(member);
         running.add(member);
         return member.claim();
     }
 
-    private Claim claim(int number) {
+    private MemberClaim claim(int number) {
         String role = ROLES.get(number % ROLES.size());
         Map<String, String> tags =
                 new TreeMap<>(Map.of("role", role, "zone", "zone-" + number % ZONES, "version", "1.4.2"));
@@ -139,7 +139,7 @@ final class World implements AutoCloseable {
         Bytes meta = Tags.encode(tags, played);
         int host = number + 2;
         Address address = Address.ipv4(127, agent.ip()[1], host >> 8, host & 0xFF, port);
-        return new Claim(
+        return new MemberClaim(
                 String.format(Locale.ROOT, "%s-%05d", role, number),
                 1,
                 address,

@@ -18,7 +18,7 @@ final class UserMessages {
     private static final long STREAMS = 1L << 33;
 
     private final NodeContext node;
-    private final Delegate delegate;
+    private final NodeDelegate delegate;
     private final Dissemination dissemination;
     private final Gossip gossip;
 
@@ -27,7 +27,7 @@ final class UserMessages {
 
     private long lastStream;
 
-    UserMessages(NodeContext node, Delegate delegate, Dissemination dissemination, Gossip gossip) {
+    UserMessages(NodeContext node, NodeDelegate delegate, Dissemination dissemination, Gossip gossip) {
         this.node = node;
         this.delegate = delegate;
         this.dissemination = dissemination;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.core.membership.Admission;
+import dev.hearsay.core.membership.AdmissionCheck;
 import dev.hearsay.core.membership.Call;
-import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.DenseMemberTable;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.OwnLineage;
 import dev.hearsay.core.membership.Peers;
@@ -48,7 +48,7 @@ class ReplacingSerfTest {
     })
     void announcesItsAddressAsSerfListsIt(int partnerProcess, MemberState listed, boolean first, int width) {
         Node node = start(1);
-        Claim partner = claim(2, address(2), partnerProcess, MemberState.ALIVE);
+        MemberClaim partner = claim(2, address(2), partnerProcess, MemberState.ALIVE);
         if (!first) {
             join(node, 1, partner, claim(3, address(3), 0, MemberState.ALIVE));
         }
@@ -70,7 +70,8 @@ class ReplacingSerfTest {
     void membersThatListOneSerfAgentMerge(int process, MemberState state, int host, boolean merges) {
         OwnLineage one = settled(1, process);
         OwnLineage other = settled(3, process);
-        List<Claim> list = List.of(claim(3, address(3), 1, MemberState.ALIVE), claim(2, address(host), process, state));
+        List<MemberClaim> list =
+                List.of(claim(3, address(3), 1, MemberState.ALIVE), claim(2, address(host), process, state));
 
         assertEquals(merges, one.refuse(list, other.encode(Call.ROUTINE), Call.ROUTINE) == null, "as the caller");
         assertEquals(merges, one.refuse(list, other.encode(Call.ROUTINE), null) == null, "as the callee");
@@ -130,19 +131,19 @@ class ReplacingSerfTest {
                 new TestSizes(),
                 1,
                 PEERS,
-                Admission.ANYBODY,
-                Delegate.SERF);
+                AdmissionCheck.ANYBODY,
+                NodeDelegate.SERF);
         node.start(0, out);
         return node;
     }
 
-    private void join(Node node, long stream, Claim... reply) {
+    private void join(Node node, long stream, MemberClaim... reply) {
         node.join(stream, address(2), Call.SEED, false, out);
         node.onStreamReply(stream, new StreamMessage.PushPull(false, List.of(reply), null), 0, out);
     }
 
-    private static Claim claim(int number, Address address, int process, MemberState state) {
-        return new Claim("n" + number, 1, address, Bytes.adopt(new byte[process]), Versions.SERF, state);
+    private static MemberClaim claim(int number, Address address, int process, MemberState state) {
+        return new MemberClaim("n" + number, 1, address, Bytes.adopt(new byte[process]), Versions.SERF, state);
     }
 
     private static Address address(int number) {

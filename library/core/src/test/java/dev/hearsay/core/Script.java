@@ -1,12 +1,12 @@
 package dev.hearsay.core;
 
 import dev.hearsay.core.Counters.Counter;
-import dev.hearsay.core.membership.Admission;
+import dev.hearsay.core.membership.AdmissionCheck;
 import dev.hearsay.core.membership.AdmissionRules;
 import dev.hearsay.core.membership.AllowList;
-import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.DenseMemberTable;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.Peers;
 import dev.hearsay.core.membership.SummedTable;
@@ -84,10 +84,10 @@ final class Script {
 
     Script(Config config) {
         this.config = config;
-        this.node = node(Peers.PLAIN, Admission.ANYBODY, Delegate.SERF);
+        this.node = node(Peers.PLAIN, AdmissionCheck.ANYBODY, NodeDelegate.SERF);
     }
 
-    private Node node(Peers peers, Admission admission, Delegate above) {
+    private Node node(Peers peers, AdmissionCheck admission, NodeDelegate above) {
         Identity self = new Identity("n1", address("n1"), Bytes.EMPTY, Versions.SERF, 1);
         return new Node(self, config, new DenseMemberTable(), new TestSizes(), SEED, peers, admission, above);
     }
@@ -117,16 +117,18 @@ final class Script {
 
     private boolean control(List<String> w, List<String> printed) {
         switch (w.get(0)) {
-            case "among-ours" -> node = node((member, ability) -> true, Admission.ANYBODY, Delegate.SERF);
+            case "among-ours" -> node = node((member, ability) -> true, AdmissionCheck.ANYBODY, NodeDelegate.SERF);
             case "among-sharing" ->
-                node = StateScript.at(node((member, ability) -> true, Admission.ANYBODY, StateScript.SHARING), now);
+                node =
+                        StateScript.at(node((member, ability) -> true, AdmissionCheck.ANYBODY, StateScript.SHARING), now);
             case "among-heartbeats" -> {
                 HeartbeatConfig counted = HeartbeatConfig.DEFAULTS.withDetector(HeartbeatConfig.Detector.HEARTBEAT);
                 config = config.toBuilder().heartbeats(counted).build();
-                node = node((member, ability) -> !member.name().equals("n9"), Admission.ANYBODY, Delegate.SERF);
+                node =
+                        node((member, ability) -> !member.name().equals("n9"), AdmissionCheck.ANYBODY, NodeDelegate.SERF);
             }
-            case "with-process-ids" -> node = node(new IdentifiedPeers(), Admission.ANYBODY, Delegate.SERF);
-            case "among-restarting" -> node = node(new RestartingPeers(), Admission.ANYBODY, Delegate.SERF);
+            case "with-process-ids" -> node = node(new IdentifiedPeers(), AdmissionCheck.ANYBODY, NodeDelegate.SERF);
+            case "among-restarting" -> node = node(new RestartingPeers(), AdmissionCheck.ANYBODY, NodeDelegate.SERF);
             case "phi" ->
                 printed.add(
                         node.phi(w.get(1), now).isEmpty()
@@ -136,7 +138,7 @@ final class Script {
                                         "%.2f",
                                         node.phi(w.get(1), now).getAsDouble()));
             case "rules" ->
-                node = node(Peers.PLAIN, new AdmissionRules(AllowList.of(List.of(w.get(1))), true), Delegate.SERF);
+                node = node(Peers.PLAIN, new AdmissionRules(AllowList.of(List.of(w.get(1))), true), NodeDelegate.SERF);
             case "start" -> node.start(now, out);
             case "at" -> now = Long.parseLong(w.get(1)) * 1_000_000;
             case "verify" -> {
@@ -302,7 +304,7 @@ final class Script {
     }
 
     private static StreamMessage.PushPull pushPull(List<String> w) {
-        List<Claim> claims = w.subList(1, w.size()).stream().map(Script::claim).collect(Collectors.toList());
+        List<MemberClaim> claims = w.subList(1, w.size()).stream().map(Script::claim).collect(Collectors.toList());
         return new StreamMessage.PushPull(true, claims, intents(w));
     }
 
@@ -314,7 +316,7 @@ final class Script {
         for (String text : w.subList(1, w.size())) {
             String[] parts = text.split("~");
             if (parts.length > 1) {
-                Claim claim = claim(text);
+                MemberClaim claim = claim(text);
                 times.add(new StreamMessage.StatusTime(claim.node(), Long.parseLong(parts[1])));
                 time = Math.max(time, Long.parseLong(parts[1]) + 1);
                 if (claim.state() == MemberState.LEFT) {
@@ -326,10 +328,10 @@ final class Script {
     }
 
     /** {@code n2@3=DEAD}, optionally {@code n2@3=DEAD/10.0.0.9} and, last, {@code n2@3=DEAD!1,5,2,0,0,0}. */
-    private static Claim claim(String text) {
+    private static MemberClaim claim(String text) {
         String[] versions = text.replaceFirst("~.*", "").split("!");
         String[] parts = versions[0].split("[@=/]");
-        return new Claim(
+        return new MemberClaim(
                 parts[0],
                 Long.parseLong(parts[1]),
                 parts.length > 3 ? host(parts[3]) : address(parts[0]),

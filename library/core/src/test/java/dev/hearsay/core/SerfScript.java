@@ -1,6 +1,6 @@
 package dev.hearsay.core;
 
-import dev.hearsay.core.membership.Claim;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.query.Question;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -111,7 +111,7 @@ final class SerfScript {
     }
 
     /** A push/pull of that member with the other's event clock and what it remembers. */
-    static StreamMessage.PushPull remembering(List<String> w, Claim member) {
+    static StreamMessage.PushPull remembering(List<String> w, MemberClaim member) {
         List<Message.UserEvent> events =
                 w.subList(3, w.size()).stream().map(SerfScript::event).toList();
         return new StreamMessage.PushPull(

@@ -42,7 +42,7 @@ final class StateScript {
     private static final int CELLS = 12;
 
     /** Serf, with shared state beside it. */
-    static final Delegate SHARING = new Delegate() {
+    static final NodeDelegate SHARING = new NodeDelegate() {
         @Override
         public boolean serf() {
             return true;

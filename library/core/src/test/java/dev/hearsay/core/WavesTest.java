@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.dissemination.Waves;
-import dev.hearsay.core.membership.Admission;
-import dev.hearsay.core.membership.Claim;
+import dev.hearsay.core.membership.AdmissionCheck;
 import dev.hearsay.core.membership.DenseMemberTable;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.Peers;
 import dev.hearsay.core.membership.Peers.Ability;
@@ -91,9 +91,9 @@ class WavesTest {
         node = node(pool);
         node.start(now, out);
         node.join(1, address(2), true, now, out);
-        List<Claim> list = new ArrayList<>(claims(members + 1));
+        List<MemberClaim> list = new ArrayList<>(claims(members + 1));
         if (nameTaken) {
-            list.add(new Claim("n1", 1, address(99), Bytes.EMPTY, Versions.SERF, MemberState.ALIVE));
+            list.add(new MemberClaim("n1", 1, address(99), Bytes.EMPTY, Versions.SERF, MemberState.ALIVE));
         }
 
         node.onStreamReply(1, new StreamMessage.PushPull(true, list, null), now, out);
@@ -107,8 +107,8 @@ class WavesTest {
     @CsvSource({"OURS, 40, 0", "OURS, 20, 20", "TCP, 40, 40", "ONE_EARLIER, 40, 40"})
     void a_seed_mails_only_a_newcomer_that_does_not_mail_itself(Pool pool, int members, int packets) {
         node = node(pool);
-        List<Claim> known = new ArrayList<>(claims(members + 1));
-        Claim newcomer = known.remove(7);
+        List<MemberClaim> known = new ArrayList<>(claims(members + 1));
+        MemberClaim newcomer = known.remove(7);
         node.start(known, now, out);
 
         node.onStreamRequest(
@@ -194,14 +194,14 @@ class WavesTest {
                 new TestSizes(),
                 1,
                 pool.peers,
-                Admission.ANYBODY,
-                Delegate.SERF);
+                AdmissionCheck.ANYBODY,
+                NodeDelegate.SERF);
     }
 
     /** Returns the members from n2 to that one. */
-    private static List<Claim> claims(int last) {
+    private static List<MemberClaim> claims(int last) {
         return IntStream.rangeClosed(2, last)
-                .mapToObj(i -> new Claim("n" + i, 1, address(i), Bytes.EMPTY, Versions.SERF, MemberState.ALIVE))
+                .mapToObj(i -> new MemberClaim("n" + i, 1, address(i), Bytes.EMPTY, Versions.SERF, MemberState.ALIVE))
                 .toList();
     }
 

@@ -1,6 +1,6 @@
 package dev.hearsay.core;
 
-import dev.hearsay.core.membership.Claim;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.SummedTable;
 import java.util.stream.Collectors;
 
@@ -118,7 +118,7 @@ final class Words {
         return message.toString();
     }
 
-    private static String of(Claim claim) {
+    private static String of(MemberClaim claim) {
         return claim.node() + "@" + claim.incarnation() + "=" + claim.state();
     }
 

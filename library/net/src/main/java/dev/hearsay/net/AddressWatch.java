@@ -3,7 +3,7 @@ package dev.hearsay.net;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.net.host.Interfaces;
-import dev.hearsay.net.host.Routes;
+import dev.hearsay.net.host.RoutingTable;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Endpoints;
 import dev.hearsay.node.runtime.PublishedView;
@@ -80,7 +80,7 @@ final class AddressWatch {
         if (fixed() || first == null || settled) {
             return CompletableFuture.completedFuture(seeds);
         }
-        InetAddress source = Routes.OF_KERNEL.source(first);
+        InetAddress source = RoutingTable.OF_KERNEL.source(first);
         if (source == null) {
             return CompletableFuture.completedFuture(seeds);
         }

@@ -1,10 +1,11 @@
 package dev.hearsay.net;
 
+import dev.hearsay.api.Admission;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.core.Address;
-import dev.hearsay.core.membership.Admission;
-import dev.hearsay.core.membership.Claim;
+import dev.hearsay.core.membership.AdmissionCheck;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.runtime.Traffic;
@@ -16,22 +17,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides who may become a member: first by the node's {@link Confinement} and rules, then by the application's {@code Admission}. It logs
- * refusals. The application is called in the middle of a turn, so its exception counts as a refusal.
+ * Decides who may become a member: first by the node's {@link Confinement} and rules, then by the application's
+ * {@link Admission}. It logs refusals. The application is called in the middle of a turn, so its exception counts as a
+ * refusal.
  */
-final class AdmissionPolicy implements Admission {
+final class AdmissionPolicy implements AdmissionCheck {
     private static final Logger log = LoggerFactory.getLogger(AdmissionPolicy.class);
 
     private final String node;
     private final Confinement confinement;
-    private final Admission rules;
+    private final AdmissionCheck rules;
     private final Traffic traffic;
     private final LogLimit refusedMembers = new LogLimit();
     private final LogLimit refusedMerges = new LogLimit();
     private final LogLimit failures = new LogLimit();
 
     AdmissionPolicy(NodeSettings settings, Traffic traffic) {
-        dev.hearsay.api.Admission application = settings.admission;
+        Admission application = settings.admission;
         this.node = settings.name;
         this.confinement = settings.confinement;
         this.rules = application == null ? settings.rules : settings.rules.followedBy(new Vetoes(application));
@@ -39,7 +41,7 @@ final class AdmissionPolicy implements Admission {
     }
 
     @Override
-    public @Nullable String refuse(Claim claim) {
+    public @Nullable String refuse(MemberClaim claim) {
         String reason = confinement.allows(claim.address()) ? rules.refuse(claim) : beyondLoopback(claim);
         if (reason != null && refusedMembers.pass(System.nanoTime())) {
             log.warn(
@@ -53,7 +55,7 @@ final class AdmissionPolicy implements Admission {
     }
 
     @Override
-    public @Nullable String refuseMerge(List<Claim> claims) {
+    public @Nullable String refuseMerge(List<MemberClaim> claims) {
         // One member elsewhere is enough, because it could never reach this one.
         String reason = claims.stream()
                 .filter(claim -> claim.state().live() && !confinement.allows(claim.address()))
@@ -76,25 +78,25 @@ final class AdmissionPolicy implements Admission {
         return confinement.allows(address) && rules.reaches(address);
     }
 
-    private static String beyondLoopback(Claim claim) {
+    private static String beyondLoopback(MemberClaim claim) {
         return Confinement.refusal("the member at " + claim.address());
     }
 
     /** Asks the application. */
-    private final class Vetoes implements Admission {
-        private final dev.hearsay.api.Admission application;
+    private final class Vetoes implements AdmissionCheck {
+        private final Admission application;
 
-        Vetoes(dev.hearsay.api.Admission application) {
+        Vetoes(Admission application) {
             this.application = application;
         }
 
         @Override
-        public @Nullable String refuse(Claim claim) {
+        public @Nullable String refuse(MemberClaim claim) {
             return ask(() -> application.refuse(shown(claim)));
         }
 
         @Override
-        public @Nullable String refuseMerge(List<Claim> claims) {
+        public @Nullable String refuseMerge(List<MemberClaim> claims) {
             List<ClusterMember> members = claims.stream().map(Vetoes::shown).toList();
             return ask(() -> application.refuseMerge(members));
         }
@@ -115,7 +117,7 @@ final class AdmissionPolicy implements Admission {
             }
         }
 
-        private static ClusterMember shown(Claim claim) {
+        private static ClusterMember shown(MemberClaim claim) {
             return ApiConversion.toApi(new Member(claim, false, 0));
         }
     }

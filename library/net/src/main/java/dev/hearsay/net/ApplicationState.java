@@ -2,8 +2,9 @@ package dev.hearsay.net;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.Delegate;
 import dev.hearsay.core.Bytes;
-import dev.hearsay.core.Delegate;
+import dev.hearsay.core.NodeDelegate;
 import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.serf.SerfDelegate;
 import dev.hearsay.wire.Limits;
@@ -15,19 +16,19 @@ import org.slf4j.LoggerFactory;
  * Asks an application on bare memberlist for its state. That happens in the middle of a turn, so a failure only leaves
  * this push/pull without state, and does not stop the node.
  */
-final class ApplicationState implements Delegate {
+final class ApplicationState implements NodeDelegate {
     private static final Logger log = LoggerFactory.getLogger(ApplicationState.class);
 
-    private final dev.hearsay.api.Delegate application;
+    private final Delegate application;
     private final LogLimit lines = new LogLimit();
 
-    ApplicationState(dev.hearsay.api.Delegate application) {
+    ApplicationState(Delegate application) {
         this.application = application;
     }
 
     /** Returns the layer above memberlist: the application's delegate if there is one, otherwise Serf. */
-    static Delegate above(NodeSettings settings) {
-        dev.hearsay.api.Delegate application = settings.delegate;
+    static NodeDelegate above(NodeSettings settings) {
+        Delegate application = settings.delegate;
         return application == null
                 ? new SerfDelegate(settings.serf, settings.state)
                 : new ApplicationState(application);

@@ -4,7 +4,7 @@ import dev.hearsay.core.Address;
 import dev.hearsay.net.host.AddressChoice;
 import dev.hearsay.net.host.Interfaces;
 import dev.hearsay.net.host.LocalAddress;
-import dev.hearsay.net.host.Routes;
+import dev.hearsay.net.host.RoutingTable;
 import io.netty.util.NetUtil;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -46,9 +46,9 @@ final class OwnAddress {
         List<LocalAddress> allowed = all.stream()
                 .filter(each -> settings.rules.reaches(Address.of(each.ip().getAddress(), 0)))
                 .toList();
-        AddressChoice choice = AddressChoice.of(v6, seed, allowed, Routes.OF_KERNEL);
+        AddressChoice choice = AddressChoice.of(v6, seed, allowed, RoutingTable.OF_KERNEL);
         if (choice.chosen() == null) {
-            choice = AddressChoice.of(v6, seed, all, Routes.OF_KERNEL);
+            choice = AddressChoice.of(v6, seed, all, RoutingTable.OF_KERNEL);
         }
         LocalAddress chosen = choice.chosen();
         if (chosen != null && !choice.others().isEmpty()) {

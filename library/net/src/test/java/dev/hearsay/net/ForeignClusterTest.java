@@ -11,7 +11,7 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Versions;
-import dev.hearsay.core.membership.Claim;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.wire.StreamCodec;
 import java.net.ServerSocket;
@@ -171,8 +171,8 @@ class ForeignClusterTest {
     void poolThatIsMixedAlreadyIsReportedUntilOneDatacenterIsGone() throws Exception {
         Cluster us = nodes.start(builder("a").datacenter("us"));
         Cluster eu = nodes.start(builder("b").datacenter("eu"));
-        List<Claim> both = Stream.of(us.self(), eu.self())
-                .map(each -> new Claim(
+        List<MemberClaim> both = Stream.of(us.self(), eu.self())
+                .map(each -> new MemberClaim(
                         each.name(),
                         each.incarnation(),
                         Address.of(

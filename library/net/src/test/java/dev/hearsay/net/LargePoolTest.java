@@ -11,7 +11,7 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Versions;
-import dev.hearsay.core.membership.Claim;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.wire.StreamCodec;
 import dev.hearsay.wire.Tags;
@@ -58,8 +58,8 @@ class LargePoolTest {
     private static void join(Cluster node, ServerSocket seed) throws Exception {
         Address address = Address.of(seed.getInetAddress().getAddress(), seed.getLocalPort());
         Bytes meta = Tags.encode(Map.of("role", "web"));
-        List<Claim> pool = IntStream.range(0, MEMBERS)
-                .mapToObj(i -> new Claim("m" + i, 1, address, meta, Versions.SERF, MemberState.ALIVE))
+        List<MemberClaim> pool = IntStream.range(0, MEMBERS)
+                .mapToObj(i -> new MemberClaim("m" + i, 1, address, meta, Versions.SERF, MemberState.ALIVE))
                 .toList();
         byte[] reply = StreamCodec.encode(new StreamMessage.PushPull(true, pool, null));
         var result = node.join(address.toString());

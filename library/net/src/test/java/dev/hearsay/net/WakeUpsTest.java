@@ -6,17 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
-import dev.hearsay.core.Delegate;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Identity;
 import dev.hearsay.core.Load;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.Node;
+import dev.hearsay.core.NodeDelegate;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Timer;
 import dev.hearsay.core.Versions;
-import dev.hearsay.core.membership.Admission;
+import dev.hearsay.core.membership.AdmissionCheck;
 import dev.hearsay.core.membership.DenseMemberTable;
 import dev.hearsay.core.membership.Peers;
 import dev.hearsay.wire.MemberlistSizes;
@@ -40,8 +40,8 @@ class WakeUpsTest {
             new MemberlistSizes(),
             1,
             Peers.PLAIN,
-            Admission.ANYBODY,
-            Delegate.SERF);
+            AdmissionCheck.ANYBODY,
+            NodeDelegate.SERF);
     private final TimerQueue timers = new TimerQueue(node::isStale, new ProbePhase(PHASE, SECOND));
     private GcTime.Total collected = new GcTime.Total(0, 0);
     private final LoadMeter meter = new LoadMeter(() -> collected, 0);

@@ -13,7 +13,7 @@ import dev.hearsay.core.Message;
 import dev.hearsay.core.Sizes;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.coordinate.Coordinate;
-import dev.hearsay.core.membership.Claim;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.wire.message.CompactAckCodec;
 import dev.hearsay.wire.message.CoordinateCodec;
@@ -184,11 +184,11 @@ public final class MemberlistSizes implements Sizes {
     }
 
     private static long pushPull(StreamMessage.PushPull state) {
-        List<Claim> claims = state.claims();
+        List<MemberClaim> claims = state.claims();
         long userState = upper(state.upper(), SerfPushPullCodec.EVENT_PLACES);
         long total = userState + PUSH_PULL + number(claims.size()) + number(userState);
         for (int i = 0; i < claims.size(); i++) {
-            Claim claim = claims.get(i);
+            MemberClaim claim = claims.get(i);
             total += CLAIM + member(claim.node(), claim.incarnation(), claim.address(), claim.meta());
         }
         return total;

@@ -2,7 +2,7 @@ package dev.hearsay.wire;
 
 import dev.hearsay.core.Message;
 import dev.hearsay.core.StreamMessage;
-import dev.hearsay.core.membership.Claim;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.wire.compression.Compressor;
 import dev.hearsay.wire.message.ClaimStates;
 import dev.hearsay.wire.message.Kind;
@@ -192,14 +192,14 @@ public final class StreamCodec {
     }
 
     private static void pushPull(StreamMessage.PushPull state, int eventPlaces, RawWriter out) {
-        List<Claim> claims = state.claims();
+        List<MemberClaim> claims = state.claims();
         StreamMessage.UpperState upper = state.upper();
         out.octet(Kind.PUSH_PULL);
         out.map(3);
         out.key(Field.JOIN).bool(state.join());
         out.key(Field.NODES).number(claims.size());
         out.key(Field.USER_STATE_LENGTH).number(MemberlistSizes.upper(upper, eventPlaces));
-        for (Claim claim : claims) {
+        for (MemberClaim claim : claims) {
             claim(claim, out);
         }
         switch (upper) {
@@ -209,7 +209,7 @@ public final class StreamCodec {
         }
     }
 
-    private static void claim(Claim claim, RawWriter out) {
+    private static void claim(MemberClaim claim, RawWriter out) {
         out.map(7);
         out.key(Field.ADDR).ip(claim.address());
         out.key(Field.INCARNATION).number(claim.incarnation());

@@ -3,7 +3,7 @@ package dev.hearsay.wire;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.StreamMessage;
-import dev.hearsay.core.membership.Claim;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.wire.message.ClaimStates;
 import dev.hearsay.wire.message.Kind;
 import dev.hearsay.wire.message.MessageCodec;
@@ -56,7 +56,7 @@ final class StreamMessageReader {
     private final StreamBuffer buffer;
     private final RawReader in = new RawReader();
     private final Fields fields = new Fields(in);
-    private final List<Claim> claims = new ArrayList<>();
+    private final List<MemberClaim> claims = new ArrayList<>();
 
     private Step step = Step.KIND;
     private int kind;
@@ -197,7 +197,7 @@ final class StreamMessageReader {
     private void claim() {
         try {
             fields.read(CLAIM_FIELDS);
-            claims.add(new Claim(
+            claims.add(new MemberClaim(
                     fields.someone(Field.NAME),
                     fields.u32(Field.INCARNATION),
                     fields.address(Field.ADDR, Field.PORT),

@@ -10,7 +10,7 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Versions;
-import dev.hearsay.core.membership.Claim;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.wire.compression.Compressor;
 import dev.hearsay.wire.message.Kind;
@@ -109,9 +109,9 @@ class AllocationTest {
 
     @Test
     void a_push_pull_allocates_in_proportion() {
-        List<Claim> claims = new ArrayList<>();
+        List<MemberClaim> claims = new ArrayList<>();
         for (Message.Alive alive : alives(500)) {
-            claims.add(new Claim(
+            claims.add(new MemberClaim(
                     alive.node(),
                     alive.incarnation(),
                     alive.address(),

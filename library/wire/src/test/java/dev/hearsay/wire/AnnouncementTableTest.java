@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Versions;
-import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.DenseMemberTable;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
@@ -67,6 +67,6 @@ class AnnouncementTableTest {
 
     private static Member member(long incarnation, Address at, String meta, Versions versions) {
         Bytes bytes = Bytes.of(HexFormat.of().parseHex(meta));
-        return new Member(new Claim("n", incarnation, at, bytes, versions, MemberState.ALIVE), false, 0);
+        return new Member(new MemberClaim("n", incarnation, at, bytes, versions, MemberState.ALIVE), false, 0);
     }
 }

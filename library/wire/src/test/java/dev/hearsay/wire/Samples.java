@@ -8,7 +8,7 @@ import dev.hearsay.core.StreamMessage.SerfState;
 import dev.hearsay.core.StreamMessage.StatusTime;
 import dev.hearsay.core.Versions;
 import dev.hearsay.core.coordinate.Coordinate;
-import dev.hearsay.core.membership.Claim;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.wire.message.Kind;
 import dev.hearsay.wire.message.StateCodec;
@@ -163,10 +163,10 @@ final class Samples {
                 .map(Bytes::of);
     }
 
-    static Arbitrary<Claim> claims() {
+    static Arbitrary<MemberClaim> claims() {
         Arbitrary<MemberState> states = Arbitraries.of(MemberState.values());
         return Combinators.combine(names(), u32(), addresses(0), bytes(Limits.META_BYTES), versions(), states)
-                .as(Claim::new);
+                .as(MemberClaim::new);
     }
 
     /** Sorted by name, as they are written, so that what is read is equal. */

@@ -12,7 +12,7 @@ import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.StreamMessage.PushPull;
 import dev.hearsay.core.StreamMessage.SerfState;
 import dev.hearsay.core.StreamMessage.StatusTime;
-import dev.hearsay.core.membership.Claim;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.wire.message.Kind;
 import java.io.IOException;
@@ -51,7 +51,7 @@ class StreamDecoderTest {
         });
         assertEquals(
                 List.of("first", "last"),
-                state.claims().stream().map(Claim::node).toList());
+                state.claims().stream().map(MemberClaim::node).toList());
         assertEquals(MemberState.LEFT, state.claims().get(1).state());
         assertEquals("BAD_RECORD=5", drops.toString());
     }

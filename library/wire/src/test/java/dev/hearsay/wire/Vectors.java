@@ -7,7 +7,7 @@ import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.StreamMessage.SerfState;
 import dev.hearsay.core.Versions;
 import dev.hearsay.core.coordinate.Coordinate;
-import dev.hearsay.core.membership.Claim;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.wire.message.CoordinateCodec;
 import dev.hearsay.wire.message.Kind;
 import dev.hearsay.wire.msgpack.RawBytes;
@@ -270,7 +270,7 @@ final class Vectors {
         }
         StreamMessage.PushPull state = (StreamMessage.PushPull) message;
         StringBuilder text = new StringBuilder("pushPull" + new Words().with("Join", state.join()));
-        for (Claim claim : state.claims()) {
+        for (MemberClaim claim : state.claims()) {
             text.append(" claim")
                     .append(member(claim.incarnation(), claim.address(), claim.meta(), claim.versions())
                             .with("Name", claim.node())

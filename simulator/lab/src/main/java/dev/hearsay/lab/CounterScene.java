@@ -2,7 +2,7 @@ package dev.hearsay.lab;
 
 import dev.hearsay.core.Bounds;
 import dev.hearsay.core.Bytes;
-import dev.hearsay.core.Delegate;
+import dev.hearsay.core.NodeDelegate;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
@@ -24,7 +24,7 @@ final class CounterScene {
     private static final int AFTERWARDS_MILLIS = 40_000;
     private static final String COUNTER = "visits";
 
-    private static final class SharesState implements Delegate {
+    private static final class SharesState implements NodeDelegate {
         @Override
         public boolean serf() {
             return true;

@@ -3,13 +3,13 @@ package dev.hearsay.sim;
 import dev.hearsay.core.Bounds;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
-import dev.hearsay.core.Delegate;
 import dev.hearsay.core.Identity;
 import dev.hearsay.core.Node;
+import dev.hearsay.core.NodeDelegate;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.Sizes;
 import dev.hearsay.core.Versions;
-import dev.hearsay.core.membership.Admission;
+import dev.hearsay.core.membership.AdmissionCheck;
 import dev.hearsay.core.membership.Incarnation;
 import dev.hearsay.core.membership.MemberTable;
 import dev.hearsay.core.membership.Peers;
@@ -43,7 +43,7 @@ public final class SimulationBuilder {
     @Nullable Function<SimNode, MemberTable> tables;
 
     Peers peers = (member, ability) -> true;
-    Function<SimNode, Delegate> delegates = node -> Delegate.SERF;
+    Function<SimNode, NodeDelegate> delegates = node -> NodeDelegate.SERF;
     IntPredicate durable = node -> false;
     Function<SimNode, Duration> clockErrors = node -> Duration.ZERO;
 
@@ -148,7 +148,7 @@ public final class SimulationBuilder {
     }
 
     /** Supplies the layer above each node at each start. The default is Serf. */
-    public SimulationBuilder delegates(Function<SimNode, Delegate> value) {
+    public SimulationBuilder delegates(Function<SimNode, NodeDelegate> value) {
         delegates = value;
         return this;
     }
@@ -259,6 +259,6 @@ public final class SimulationBuilder {
         long seedOfStart = Prng.mix(seed * 31 + node.index()) + node.starts;
         Peers able = engine.tcp().restrict(peers);
         return new Node(
-                identity, own, table, engine.sizes(), seedOfStart, able, Admission.ANYBODY, delegates.apply(node));
+                identity, own, table, engine.sizes(), seedOfStart, able, AdmissionCheck.ANYBODY, delegates.apply(node));
     }
 }

@@ -3,8 +3,8 @@ package dev.hearsay.sim;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.Node;
 import dev.hearsay.core.Prng;
-import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberTable;
 import dev.hearsay.sim.table.Beliefs;
 import dev.hearsay.sim.table.SharedTable;
@@ -38,7 +38,7 @@ final class Starter {
 
     /** Starts every process. */
     void startAll() {
-        List<Claim> everybody = new ArrayList<>();
+        List<MemberClaim> everybody = new ArrayList<>();
         for (SimNode node : engine.nodes()) {
             boot(node);
             Node core = begin(node);
@@ -47,8 +47,8 @@ final class Starter {
             }
         }
         // Nodes read all claims. Copies lie side by side in memory, the originals each inside its node.
-        List<Claim> known = everybody.stream()
-                .map(c -> new Claim(c.node(), c.incarnation(), c.address(), c.meta(), c.versions(), c.state()))
+        List<MemberClaim> known = everybody.stream()
+                .map(c -> new MemberClaim(c.node(), c.incarnation(), c.address(), c.meta(), c.versions(), c.state()))
                 .toList();
         boolean copied = settings.warm && onlyTablesLearn(everybody);
         for (SimNode node : engine.nodes()) {
@@ -64,7 +64,7 @@ final class Starter {
      * Returns whether entering these members only fills shared tables: no timeline sees the joins, and no restart is
      * awaited.
      */
-    private boolean onlyTablesLearn(List<Claim> everybody) {
+    private boolean onlyTablesLearn(List<MemberClaim> everybody) {
         return settings.tables == null
                 && settings.timeline == null
                 && roomForAll

@@ -6,16 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
-import dev.hearsay.core.Delegate;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Identity;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.Node;
+import dev.hearsay.core.NodeDelegate;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Timer;
 import dev.hearsay.core.Versions;
-import dev.hearsay.core.membership.Admission;
+import dev.hearsay.core.membership.AdmissionCheck;
 import dev.hearsay.core.membership.DenseMemberTable;
 import dev.hearsay.core.membership.Peers;
 import dev.hearsay.wire.DropCounters;
@@ -53,8 +53,8 @@ class AmplificationTest {
             new MemberlistSizes(),
             7,
             Peers.PLAIN,
-            Admission.ANYBODY,
-            Delegate.SERF);
+            AdmissionCheck.ANYBODY,
+            NodeDelegate.SERF);
 
     /** Counts what is sent; what would be sent later is kept. */
     private final class Sink implements Outbox {

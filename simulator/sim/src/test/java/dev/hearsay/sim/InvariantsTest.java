@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.DenseMemberTable;
 import dev.hearsay.core.membership.ForwardingMemberTable;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +25,8 @@ class InvariantsTest {
     }
 
     private static Member changed(Member member, long incarnation, MemberState state) {
-        Claim claim = new Claim(member.name(), incarnation, member.address(), member.meta(), member.versions(), state);
+        MemberClaim claim =
+                new MemberClaim(member.name(), incarnation, member.address(), member.meta(), member.versions(), state);
         return new Member(claim, member.leaving(), member.since());
     }
 

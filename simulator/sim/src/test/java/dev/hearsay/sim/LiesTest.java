@@ -13,8 +13,8 @@ import dev.hearsay.core.StreamMessage.PushPull;
 import dev.hearsay.core.StreamMessage.SerfState;
 import dev.hearsay.core.StreamMessage.StatusTime;
 import dev.hearsay.core.Versions;
-import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.seeds.RandomSeeds;
 import dev.hearsay.seeds.Seeded;
@@ -80,7 +80,7 @@ class LiesTest {
                 long incarnation = LIMITS[random.nextInt(LIMITS.length)];
                 if (random.nextInt(4) == 0) {
                     MemberState state = MemberState.values()[random.nextInt(4)];
-                    Claim claim = new Claim(
+                    MemberClaim claim = new MemberClaim(
                             subject.name(), incarnation, subject.address(), meta("false"), Versions.SERF, state);
                     sim.adversary().ask(told, new PushPull(random.nextBoolean(), List.of(claim), null));
                 } else {

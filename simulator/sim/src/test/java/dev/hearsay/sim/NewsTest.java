@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
-import dev.hearsay.core.Delegate;
 import dev.hearsay.core.Event;
+import dev.hearsay.core.NodeDelegate;
 import dev.hearsay.seeds.RandomSeeds;
 import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
@@ -29,7 +29,7 @@ class NewsTest {
     /** Longer than news, so that it does not fit into what news leaves of a packet. */
     private static final Bytes SILENCE = Bytes.of(new byte[300]);
 
-    private static final Delegate BARE_MEMBERLIST = new Delegate() {
+    private static final NodeDelegate BARE_MEMBERLIST = new NodeDelegate() {
         @Override
         public boolean serf() {
             return false;

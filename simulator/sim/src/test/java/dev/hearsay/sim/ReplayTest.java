@@ -8,7 +8,7 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.StreamMessage.PushPull;
-import dev.hearsay.core.membership.Claim;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.seeds.RandomSeeds;
 import dev.hearsay.seeds.Seeded;
@@ -51,7 +51,7 @@ class ReplayTest {
             Wiretap tap = Wiretap.on(sim);
             sim.joinAll().awaitAgreement(REPAIRED);
             sim.updateMeta(1, meta("old")).run(Duration.ofSeconds(5));
-            List<Claim> once = claims(sim.node(0));
+            List<MemberClaim> once = claims(sim.node(0));
             sim.crash(3).awaitAgreement(REPAIRED);
             sim.restart(3).join(3, 0).awaitAgreement(REPAIRED);
             sim.crash(4).awaitAgreement(REPAIRED);
@@ -152,8 +152,8 @@ class ReplayTest {
         });
     }
 
-    private static List<Claim> claims(SimNode node) {
-        List<Claim> claims = new ArrayList<>();
+    private static List<MemberClaim> claims(SimNode node) {
+        List<MemberClaim> claims = new ArrayList<>();
         for (int i = 0; i < node.members().size(); i++) {
             claims.add(node.members().at(i).claim());
         }

@@ -10,9 +10,9 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.Counters.Counter;
-import dev.hearsay.core.Delegate;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Message;
+import dev.hearsay.core.NodeDelegate;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.membership.Peers;
 import dev.hearsay.core.state.Entry;
@@ -37,8 +37,8 @@ import org.junit.jupiter.api.Test;
 /** Shared state in clusters: how it spreads, and that all come to the same. */
 @Tag("slow")
 class SharedStateTest implements OneSeed {
-    static Delegate with(StateConfig config) {
-        return new Delegate() {
+    static NodeDelegate with(StateConfig config) {
+        return new NodeDelegate() {
             @Override
             public boolean serf() {
                 return true;

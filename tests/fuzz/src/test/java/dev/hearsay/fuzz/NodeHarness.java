@@ -3,11 +3,11 @@ package dev.hearsay.fuzz;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
-import dev.hearsay.core.Delegate;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Identity;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.Node;
+import dev.hearsay.core.NodeDelegate;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.StreamFailure;
 import dev.hearsay.core.StreamMessage;
@@ -16,7 +16,7 @@ import dev.hearsay.core.Versions;
 import dev.hearsay.core.Vitals;
 import dev.hearsay.core.detector.Guards;
 import dev.hearsay.core.dissemination.Dissemination;
-import dev.hearsay.core.membership.Admission;
+import dev.hearsay.core.membership.AdmissionCheck;
 import dev.hearsay.core.membership.DenseMemberTable;
 import dev.hearsay.core.query.Question;
 import dev.hearsay.core.query.Replies;
@@ -102,7 +102,7 @@ final class NodeHarness {
         this.wire = wire;
         config = Configs.node(wire, MAX_MEMBERS);
         Identity self = new Identity(SELF, ADDRESS, Bytes.EMPTY, Versions.SERF, INCARNATION);
-        Delegate delegate = wire.serf() ? StateChecker.SERF : Parts.APPLICATION;
+        NodeDelegate delegate = wire.serf() ? StateChecker.SERF : Parts.APPLICATION;
         node = new Node(
                 self,
                 config,
@@ -110,7 +110,7 @@ final class NodeHarness {
                 new MemberlistSizes(() -> wire),
                 seed,
                 new AnnouncedPeers(),
-                Admission.ANYBODY,
+                AdmissionCheck.ANYBODY,
                 delegate);
         node.state().onClock(WALL, now);
         node.start(now, out);

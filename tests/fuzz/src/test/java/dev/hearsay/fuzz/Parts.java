@@ -1,8 +1,8 @@
 package dev.hearsay.fuzz;
 
 import dev.hearsay.core.Bytes;
-import dev.hearsay.core.Delegate;
 import dev.hearsay.core.Message;
+import dev.hearsay.core.NodeDelegate;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.wire.StreamDecoder;
 import dev.hearsay.wire.WireException;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** What a harness needs beside the node: what there is in a message that may be of several, and an application. */
 final class Parts {
     /** A program on bare memberlist, whose state is empty in a join. */
-    static final Delegate APPLICATION = new Delegate() {
+    static final NodeDelegate APPLICATION = new NodeDelegate() {
         @Override
         public boolean serf() {
             return false;

@@ -5,7 +5,7 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Versions;
-import dev.hearsay.core.membership.Claim;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.SummedTable;
 import java.util.ArrayList;
@@ -174,9 +174,9 @@ final class Script {
     }
 
     private StreamMessage.PushPull pushPull() {
-        List<Claim> claims = new ArrayList<>();
+        List<MemberClaim> claims = new ArrayList<>();
         for (int i = input.choice(12); i > 0; i--) {
-            claims.add(new Claim(name(), of(INCARNATIONS), address(), meta(), of(VERSIONS), of(STATES)));
+            claims.add(new MemberClaim(name(), of(INCARNATIONS), address(), meta(), of(VERSIONS), of(STATES)));
         }
         List<StreamMessage.StatusTime> times = new ArrayList<>();
         for (int i = input.choice(6); i > 0; i--) {

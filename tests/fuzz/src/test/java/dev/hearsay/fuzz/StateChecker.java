@@ -1,8 +1,8 @@
 package dev.hearsay.fuzz;
 
 import dev.hearsay.core.Bytes;
-import dev.hearsay.core.Delegate;
 import dev.hearsay.core.Message;
+import dev.hearsay.core.NodeDelegate;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.state.Entry;
@@ -24,7 +24,7 @@ final class StateChecker {
     });
 
     /** Serf, with shared state beside it. */
-    static final Delegate SERF = new Delegate() {
+    static final NodeDelegate SERF = new NodeDelegate() {
         @Override
         public boolean serf() {
             return true;

@@ -11,6 +11,7 @@ import dev.hearsay.repository.Repository;
 import dev.hearsay.repository.Repository.TextFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +96,23 @@ class TidyTest {
         repository.modules().stream()
                 .filter(repository::isOurs)
                 .forEach(module -> none(Comments.packages(repository.java(module, "main"))));
+    }
+
+    /** A stack trace, a search or a design note often has only the simple name. */
+    @Test
+    void noTwoClassesOfTheLibraryShareAName() {
+        Map<String, String> pathByName = new LinkedHashMap<>();
+        List<String> problems = new ArrayList<>();
+        for (TextFile file : repository.allJava()) {
+            if (file.path().matches("library/[^/]+/src/main/.*/[A-Z]\\w*\\.java")) {
+                String other = pathByName.putIfAbsent(file.name(), file.path());
+                if (other != null) {
+                    problems.add(file.path() + " has the same name as " + other + ". Rename one that is internal.");
+                }
+            }
+        }
+        assertTrue(pathByName.size() > 1, "no classes found: a rule that looks at nothing proves nothing");
+        none(problems);
     }
 
     @Test

@@ -2,7 +2,7 @@ package dev.hearsay.agent.tasks;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hearsay.api.internal.Utf8;
+import dev.hearsay.api.internal.Utf8Text;
 import dev.hearsay.wire.Sha256;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -19,7 +19,7 @@ public final class Texts {
 
     /** Returns the text, or its first whole characters within that many bytes and an ellipsis. */
     public static String cut(String text, int maxBytes) {
-        return Utf8.cut(text, maxBytes, maxBytes, "…");
+        return Utf8Text.cut(text, maxBytes, maxBytes, "…");
     }
 
     /** Returns that many random digits and lower-case letters. */

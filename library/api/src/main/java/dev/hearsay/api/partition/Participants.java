@@ -17,19 +17,19 @@ import java.util.Map;
  * @param candidates ordered by name
  * @param warnings where the members do not fit the settings
  */
-record Participants(List<Candidate> candidates, List<String> warnings) {
+record Participants(List<Participant> candidates, List<String> warnings) {
     private static final double MIN_WEIGHT = 0.001;
     private static final double MAX_WEIGHT = 1_000_000;
 
     static Participants of(Collection<ClusterMember> members, PartitionSettings settings) {
-        List<Candidate> candidates = new ArrayList<>();
+        List<Participant> candidates = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         Map<String, Integer> zones = new HashMap<>();
         for (ClusterMember member : select(members, settings)) {
             double weight = weight(member, settings.weightTag(), warnings);
             if (weight > 0) {
                 int zone = zones.computeIfAbsent(zone(member, settings.zoneTag(), warnings), any -> zones.size());
-                candidates.add(new Candidate(member.name(), KeyHash.hash(member.name()), zone, weight));
+                candidates.add(new Participant(member.name(), KeyHash.hash(member.name()), zone, weight));
             }
         }
         if (candidates.isEmpty()) {

@@ -40,7 +40,7 @@ public final class PartitionMap {
         this.settings = settings;
         this.selection = selection;
         this.participants = participants;
-        this.members = participants.candidates().stream().map(Candidate::name).toList();
+        this.members = participants.candidates().stream().map(Participant::name).toList();
         this.owners = Placement.of(participants.candidates(), settings);
         this.version = digest();
     }
@@ -80,7 +80,7 @@ public final class PartitionMap {
 
     private long digest() {
         long hash = KeyHash.hash(settings.keyHash().name()) + count();
-        for (Candidate member : participants.candidates()) {
+        for (Participant member : participants.candidates()) {
             hash = Prng.mix(hash + member.seed());
         }
         for (List<String> replicas : owners) {
@@ -181,7 +181,7 @@ public final class PartitionMap {
         List<String> replicas = owners.get(partition);
         Ranking ranking = new Ranking(count());
         Stream<String> others = byScore(member -> ranking.score(member, ranking.rank(member, partition))).stream()
-                .map(Candidate::name)
+                .map(Participant::name)
                 .filter(name -> !replicas.contains(name));
         return Stream.concat(replicas.stream(), others).toList();
     }
@@ -199,14 +199,14 @@ public final class PartitionMap {
         long hash = KeyHash.hash(requireNonNull(tenant, "tenant is null"));
         int[] taken = new int[members.size()];
         Map<Integer, List<String>> rounds = new TreeMap<>();
-        for (Candidate candidate : byScore(member -> member.score(member.draw(hash)))) {
+        for (Participant candidate : byScore(member -> member.score(member.draw(hash)))) {
             rounds.computeIfAbsent(taken[candidate.zone()]++, round -> new ArrayList<>())
                     .add(candidate.name());
         }
         return rounds.values().stream().flatMap(List::stream).limit(size).toList();
     }
 
-    private List<Candidate> byScore(ToDoubleFunction<Candidate> score) {
+    private List<Participant> byScore(ToDoubleFunction<Participant> score) {
         return participants.candidates().stream()
                 .map(member -> Map.entry(score.applyAsDouble(member), member))
                 .sorted(Map.Entry.comparingByKey())

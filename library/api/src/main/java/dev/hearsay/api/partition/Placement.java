@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  * <p>Members of different releases must compute the same map. Do not change the result.
  */
 final class Placement {
-    private final List<Candidate> members;
+    private final List<Participant> members;
     private final PartitionSettings settings;
     private final Ranking ranking;
     private final int replicas;
@@ -30,7 +30,7 @@ final class Placement {
     private final int[] filled;
     private final int[] loads;
 
-    private Placement(List<Candidate> members, PartitionSettings settings) {
+    private Placement(List<Participant> members, PartitionSettings settings) {
         this.members = members;
         this.settings = settings;
         this.ranking = new Ranking(settings.count());
@@ -38,17 +38,17 @@ final class Placement {
         this.owners = new int[settings.count()][replicas];
         this.filled = new int[settings.count()];
         this.loads = new int[members.size()];
-        int zones = members.stream().mapToInt(Candidate::zone).max().orElse(-1) + 1;
+        int zones = members.stream().mapToInt(Participant::zone).max().orElse(-1) + 1;
         this.zoneSizes = new int[zones];
         this.zoneWeights = new double[zones];
-        for (Candidate member : members) {
+        for (Participant member : members) {
             zoneSizes[member.zone()]++;
             zoneWeights[member.zone()] += member.weight();
         }
     }
 
     /** Returns the names of each partition's replicas, the owner first. */
-    static List<List<String>> of(List<Candidate> members, PartitionSettings settings) {
+    static List<List<String>> of(List<Participant> members, PartitionSettings settings) {
         return new Placement(members, settings).place();
     }
 
@@ -156,7 +156,7 @@ final class Placement {
 
         /** Queues the member's next pair, unless it can take no more. */
         private void bid(PriorityQueue<Bid> bids, int member, int fromRank, int excess) {
-            Candidate candidate = members.get(member);
+            Participant candidate = members.get(member);
             if (fromRank == owners.length
                     || loads[member] >= limits[member] + excess
                     || barred[candidate.zone()] == open) {

@@ -24,17 +24,17 @@ final class Ranking {
     }
 
     /** Returns the partition that has this rank for the member. */
-    int partition(Candidate member, int rank) {
+    int partition(Participant member, int rank) {
         return permute(member.seed(), rank, false);
     }
 
     /** Returns the rank that this partition has for the member. */
-    int rank(Candidate member, int partition) {
+    int rank(Participant member, int partition) {
         return permute(member.seed(), partition, true);
     }
 
     /** Returns the member's score for the partition with this rank. It rises with the rank, and the lowest wins. */
-    double score(Candidate member, int rank) {
+    double score(Participant member, int rank) {
         return member.score((rank + member.draw(rank)) / count);
     }
 

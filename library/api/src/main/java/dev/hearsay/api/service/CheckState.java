@@ -1,6 +1,6 @@
 package dev.hearsay.api.service;
 
-import dev.hearsay.api.internal.Utf8;
+import dev.hearsay.api.internal.Utf8Text;
 
 /**
  * What a check says. Immutable.
@@ -34,6 +34,6 @@ public record CheckState(
     }
 
     private static String cut(String text) {
-        return Utf8.cut(text, MAX_OUTPUT_BYTES, MAX_OUTPUT_BYTES - "...".length(), "...");
+        return Utf8Text.cut(text, MAX_OUTPUT_BYTES, MAX_OUTPUT_BYTES - "...".length(), "...");
     }
 }

@@ -1,7 +1,7 @@
 package dev.hearsay.core.detector;
 
-import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.SummedTable;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,7 @@ final class HeartbeatState {
     private @Nullable PhiAccrual arrivals;
 
     /** The claim that was seen last, to detect changes. */
-    private Claim claim;
+    private MemberClaim claim;
 
     /** A damped member is not judged, but its counter is passed on. Otherwise those that list it again would not hear it. */
     boolean damped;
@@ -51,7 +51,7 @@ final class HeartbeatState {
         return name;
     }
 
-    Claim claim() {
+    MemberClaim claim() {
         return claim;
     }
 

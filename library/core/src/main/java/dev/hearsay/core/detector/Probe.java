@@ -21,7 +21,7 @@ final class Probe {
     private final int number;
     private final Reason reason;
 
-    /** The next younger probe in flight; kept by {@link Probes}. */
+    /** The next younger probe in flight; kept by {@link OpenProbes}. */
     @Nullable Probe next;
 
     private long begun;

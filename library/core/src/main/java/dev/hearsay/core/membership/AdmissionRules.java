@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The allow-list is about the addresses that members announce, as in memberlist; it filters no packets. Beyond
  * memberlist, a packet cannot make this node send to an address outside the list. Immutable.
  */
-public final class AdmissionRules implements Admission {
+public final class AdmissionRules implements AdmissionCheck {
     /** Most characters of a name that is validated (Serf {@code MaxNodeNameLength}). */
     public static final int MAX_NAME_LENGTH = 128;
 
@@ -21,7 +21,7 @@ public final class AdmissionRules implements Admission {
 
     private final @Nullable AllowList allowed;
     private final boolean validateNames;
-    private final Admission next;
+    private final AdmissionCheck next;
 
     /**
      * Makes the rules.
@@ -34,14 +34,14 @@ public final class AdmissionRules implements Admission {
         this(allowed, validateNames, ANYBODY);
     }
 
-    private AdmissionRules(@Nullable AllowList allowed, boolean validateNames, Admission next) {
+    private AdmissionRules(@Nullable AllowList allowed, boolean validateNames, AdmissionCheck next) {
         this.allowed = allowed;
         this.validateNames = validateNames;
         this.next = next;
     }
 
     /** Returns these rules, followed by others. */
-    public AdmissionRules followedBy(Admission others) {
+    public AdmissionRules followedBy(AdmissionCheck others) {
         return new AdmissionRules(allowed, validateNames, others);
     }
 
@@ -64,7 +64,7 @@ public final class AdmissionRules implements Admission {
     }
 
     @Override
-    public @Nullable String refuse(Claim claim) {
+    public @Nullable String refuse(MemberClaim claim) {
         String broken = broken(claim);
         return broken != null ? broken : next.refuse(claim);
     }
@@ -74,9 +74,9 @@ public final class AdmissionRules implements Admission {
      * why. Otherwise the following rules decide, and members are checked one by one.
      */
     @Override
-    public @Nullable String refuseMerge(List<Claim> claims) {
+    public @Nullable String refuseMerge(List<MemberClaim> claims) {
         String first = null;
-        for (Claim claim : claims) {
+        for (MemberClaim claim : claims) {
             if (claim.state().live()) {
                 String broken = broken(claim);
                 if (broken == null) {
@@ -97,7 +97,7 @@ public final class AdmissionRules implements Admission {
      * Returns the rule that a claim breaks, or null. The text goes to strangers, so it does not reveal the allowed
      * networks.
      */
-    private @Nullable String broken(Claim claim) {
+    private @Nullable String broken(MemberClaim claim) {
         if (validateNames && !valid(claim.node())) {
             return "the name '" + printable(claim.node()) + "' must consist of 1 to " + MAX_NAME_LENGTH
                     + " of A-Z, a-z, 0-9, '-' and '.'";

@@ -58,7 +58,7 @@ public final class CatchUp {
     }
 
     /** Returns the state of a member that a list has as suspect or dead. For memberlist, both mean suspect. */
-    MemberState stateOf(Claim listed) {
+    MemberState stateOf(MemberClaim listed) {
         return enabled ? listed.state() : MemberState.SUSPECT;
     }
 

@@ -40,8 +40,8 @@ public final class ClusterBoundary {
     }
 
     /** Returns whether the other side's list has a member of this cluster. */
-    public boolean sharesMember(List<Claim> claims) {
-        for (Claim claim : claims) {
+    public boolean sharesMember(List<MemberClaim> claims) {
+        for (MemberClaim claim : claims) {
             Member known = table.find(claim.node());
             if (isRemembered(claim) || (known != null && known.address().equals(claim.address()))) {
                 return true;
@@ -54,18 +54,18 @@ public final class ClusterBoundary {
      * Returns whether the list is that of a lone node without shared state at a remembered address, such as a renamed
      * member. It brings neither a cluster nor data, so a snapshot leads to it.
      */
-    public boolean isEmptySuccessor(List<Claim> claims) {
+    public boolean isEmptySuccessor(List<MemberClaim> claims) {
         return claims.size() == 1
                 && remembered.containsValue(claims.get(0).address())
                 && !peers.can(new Member(claims.get(0), false, 0), Peers.Ability.STATE);
     }
 
     /** Returns the refusal if these members belong to another datacenter, otherwise null. */
-    public Event.@Nullable MergeRefused checkDatacenter(List<Claim> claims) {
+    public Event.@Nullable MergeRefused checkDatacenter(List<MemberClaim> claims) {
         Set<String> theirs = new HashSet<>();
-        Claim foreign = null;
+        MemberClaim foreign = null;
         int naming = 0;
-        for (Claim claim : claims) {
+        for (MemberClaim claim : claims) {
             String datacenter = peers.datacenter(claim.meta());
             if (datacenter.isEmpty() || claim.state() == MemberState.LEFT) {
                 continue;
@@ -106,11 +106,11 @@ public final class ClusterBoundary {
                         + "', not of '" + ours + "'");
     }
 
-    private static boolean isAbout(Claim claim, Member member) {
+    private static boolean isAbout(MemberClaim claim, Member member) {
         return claim.node().equals(member.name()) && claim.address().equals(member.address());
     }
 
-    private boolean isRemembered(Claim claim) {
+    private boolean isRemembered(MemberClaim claim) {
         return Objects.equals(claim.address(), remembered.get(claim.node()));
     }
 }

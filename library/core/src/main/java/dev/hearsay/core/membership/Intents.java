@@ -206,7 +206,7 @@ public final class Intents {
      * time, so that they win over the joins that follow (Serf {@code MergeRemoteState}). Nothing is repeated, because
      * the exchanges reach everybody in time.
      */
-    public void merge(SerfState remote, List<Claim> claims, Membership membership, long now, Outbox out) {
+    public void merge(SerfState remote, List<MemberClaim> claims, Membership membership, long now, Outbox out) {
         hear(remote.time());
         Map<String, Long> times = new HashMap<>();
         for (StatusTime status : remote.statusTimes()) {
@@ -214,7 +214,7 @@ public final class Intents {
         }
         Map<String, Long> left = new HashMap<>();
         Map<String, Long> live = new HashMap<>();
-        for (Claim claim : claims) {
+        for (MemberClaim claim : claims) {
             if (claim.state() != MemberState.DEAD) {
                 (claim.state().live() ? live : left).put(claim.node(), claim.incarnation());
             }

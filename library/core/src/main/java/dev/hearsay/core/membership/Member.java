@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  *     {@link FlapDamping}. Only this node's view; the claim says what the cluster believes
  * @param since when the state began, on this node's monotonic clock in nanoseconds
  */
-public record Member(Claim claim, boolean leaving, boolean damped, long since) {
+public record Member(MemberClaim claim, boolean leaving, boolean damped, long since) {
 
     /** A member that is not damped. */
-    public Member(Claim claim, boolean leaving, long since) {
+    public Member(MemberClaim claim, boolean leaving, long since) {
         this(claim, leaving, false, since);
     }
 
@@ -68,7 +68,7 @@ public record Member(Claim claim, boolean leaving, boolean damped, long since) {
      * Returns a member that was known before this node started. A suspicion is dropped: its accuser will repeat it, or
      * has been refuted.
      */
-    static Member remembered(Claim claim, long now) {
+    static Member remembered(MemberClaim claim, long now) {
         Member member = new Member(claim, false, now);
         return claim.state() == MemberState.SUSPECT
                 ? member.become(MemberState.ALIVE, claim.incarnation(), now)
@@ -77,7 +77,8 @@ public record Member(Claim claim, boolean leaving, boolean damped, long since) {
 
     /** Returns a copy in another state and incarnation. */
     Member become(MemberState next, long nextIncarnation, long now) {
-        return next(new Claim(name(), nextIncarnation, address(), meta(), versions(), next), leaving, damped, now);
+        return next(
+                new MemberClaim(name(), nextIncarnation, address(), meta(), versions(), next), leaving, damped, now);
     }
 
     /** Returns a copy with or without the mark of a leave intent. */
@@ -91,7 +92,7 @@ public record Member(Claim claim, boolean leaving, boolean damped, long since) {
     }
 
     /** Returns the member after a change. {@code since} moves only if its state has changed. */
-    Member next(Claim nextClaim, boolean nextLeaving, boolean nextDamped, long now) {
+    Member next(MemberClaim nextClaim, boolean nextLeaving, boolean nextDamped, long now) {
         Member after = new Member(nextClaim, nextLeaving, nextDamped, since);
         return after.state() == state() ? after : new Member(nextClaim, nextLeaving, nextDamped, now);
     }

@@ -44,7 +44,7 @@ public final class Membership {
     final FlapDamping damping;
     private Consumer<Member> onForgotten = member -> {};
     private final Suspicions suspicions;
-    private final Restarts restarts;
+    private final AnnouncedRestarts restarts;
     private final ClusterBoundary boundary;
     private MergeRule mergeRule = MergeRule.ANY_CLUSTER;
     private final Strangers strangers;
@@ -53,7 +53,7 @@ public final class Membership {
     /**
      * This node's farewell from its last address. A member that missed it refuses the new address until it hears this.
      */
-    private @Nullable Claim former;
+    private @Nullable MemberClaim former;
 
     private boolean leaving;
     private boolean young = true;
@@ -65,7 +65,7 @@ public final class Membership {
         this.table = node.table();
         this.counters = node.counters();
         this.damping = new FlapDamping(node.config());
-        this.restarts = new Restarts(node.peers());
+        this.restarts = new AnnouncedRestarts(node.peers());
         this.boundary = new ClusterBoundary(node);
         this.strangers = new Strangers(node, this);
         this.suspicions = new Suspicions(node, this, rumors);
@@ -78,14 +78,14 @@ public final class Membership {
      * Enters this node, and then the members that it already knows. If there are any, they know this node too, and
      * nothing is spread.
      */
-    public void start(List<Claim> known, long now, Outbox out) {
+    public void start(List<MemberClaim> known, long now, Outbox out) {
         self = alive(self.toAlive(), false, now);
         table.put(self);
         out.emit(new Event.MemberJoined(self));
         if (known.isEmpty()) {
             rumors.spread(self.toAlive());
         }
-        for (Claim claim : known) {
+        for (MemberClaim claim : known) {
             if (table.find(claim.node()) == null && table.size() < node.config().maxMembers()) {
                 Member member = Member.remembered(claim, now);
                 table.put(member);
@@ -139,7 +139,7 @@ public final class Membership {
     }
 
     /** Returns the record of announced restarts. */
-    public Restarts restarts() {
+    public AnnouncedRestarts restarts() {
         return restarts;
     }
 
@@ -149,8 +149,8 @@ public final class Membership {
     }
 
     /** Returns one claim for each member. If this node has moved, the farewell from its former address comes first. */
-    public List<Claim> claims() {
-        List<Claim> claims = new ArrayList<>(former == null ? List.of() : List.of(former));
+    public List<MemberClaim> claims() {
+        List<MemberClaim> claims = new ArrayList<>(former == null ? List.of() : List.of(former));
         for (int i = 0; i < table.size(); i++) {
             claims.add(table.at(i).claim());
         }
@@ -290,8 +290,8 @@ public final class Membership {
         return new Member(claim(news), leaving, since);
     }
 
-    private static Claim claim(Message.Alive news) {
-        return new Claim(
+    private static MemberClaim claim(Message.Alive news) {
+        return new MemberClaim(
                 news.node(), news.incarnation(), news.address(), news.meta(), news.versions(), MemberState.ALIVE);
     }
 
@@ -319,7 +319,7 @@ public final class Membership {
     }
 
     /** Returns whether this member is young, and lists a later process at another address under the seed's name. */
-    public boolean listsRivalOf(Claim seed) {
+    public boolean listsRivalOf(MemberClaim seed) {
         Member known = table.find(seed.node());
         return young
                 && known != null
@@ -335,7 +335,7 @@ public final class Membership {
      * but a young member may have heard of the rival first. It then lists the holder, as the other members do, and the
      * rival's claim waits.
      */
-    public void restoreHolder(Claim seed, long now, Outbox out) {
+    public void restoreHolder(MemberClaim seed, long now, Outbox out) {
         Member rival = table.find(seed.node());
         Member holder = new Member(seed, false, now);
         if (rival != null && listsRivalOf(seed) && !refused(holder.toAlive())) {
@@ -395,14 +395,14 @@ public final class Membership {
      * member, see {@link Suspicions#onListed}. An unknown suspect is added first, because it is still a member, and may hold
      * partitions or subscribe to topics.
      */
-    public void merge(List<Claim> claims, long now, Outbox out) {
+    public void merge(List<MemberClaim> claims, long now, Outbox out) {
         boolean first = awaitsFirstList();
         hasMerged |= claims.size() > 1;
         long unrepeated =
                 first ? claims.stream().filter(claim -> claim.state().live()).count() - MAX_REPEATED_AT_JOIN : 0;
         // A lone claim is a new member's own, which nobody else is spreading yet.
         Repeat others = young && claims.size() > 1 ? Repeat.BRIEFLY : Repeat.FULLY;
-        for (Claim claim : claims) {
+        for (MemberClaim claim : claims) {
             Repeat repeat = unrepeated-- > 0 ? Repeat.NEVER : others;
             if (believed(claim)) {
                 counters.count(Counter.NEWS_STALE);
@@ -430,7 +430,7 @@ public final class Membership {
     /**
      * Returns whether this node already believes exactly this. That settles most of a push/pull with one lookup each.
      */
-    private boolean believed(Claim claim) {
+    private boolean believed(MemberClaim claim) {
         Member known = table.find(claim.node());
         return known != null
                 && claim.incarnation() == known.incarnation()
@@ -457,15 +457,15 @@ public final class Membership {
      * and ignores all news in the other width. The record of a failed predecessor counts only in the first list: it is soon
      * forgotten, and others may have taken the present width by now.
      */
-    public void takeListedWidth(List<Claim> claims) {
-        for (Claim claim : claims) {
+    public void takeListedWidth(List<MemberClaim> claims) {
+        for (MemberClaim claim : claims) {
             if (!leaving
                     && claim.node().equals(self.name())
                     && claim.address().equals(self.address())
                     && claim.address().ipLength() != self.address().ipLength()
                     && (claim.state().live() || (claim.state() == MemberState.DEAD && awaitsFirstList()))) {
                 long incarnation = Incarnation.outbid(self.incarnation(), claim.incarnation());
-                Claim next = new Claim(
+                MemberClaim next = new MemberClaim(
                         self.name(), incarnation, claim.address(), self.meta(), self.versions(), self.state());
                 become(new Member(next, self.leaving(), self.since()));
                 rumors.spread(self.toAlive());
@@ -475,7 +475,7 @@ public final class Membership {
 
     private void announce(Address address, Bytes meta, Outbox out) {
         long incarnation = Incarnation.outbid(self.incarnation(), self.incarnation());
-        Claim next = new Claim(self.name(), incarnation, address, meta, self.versions(), self.state());
+        MemberClaim next = new MemberClaim(self.name(), incarnation, address, meta, self.versions(), self.state());
         become(new Member(next, self.leaving(), self.since()));
         if (!leaving) {
             rumors.spread(self.toAlive());

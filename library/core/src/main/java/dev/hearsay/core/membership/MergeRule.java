@@ -42,10 +42,10 @@ public interface MergeRule {
      *
      * @param call why this node has called them; null if they have called
      */
-    default @Nullable Refusal refuse(List<Claim> claims, Bytes encoded, @Nullable Call call) {
+    default @Nullable Refusal refuse(List<MemberClaim> claims, Bytes encoded, @Nullable Call call) {
         return null;
     }
 
     /** Merges the lineage that came with these members. */
-    default void merge(List<Claim> claims, Bytes encoded, long now) {}
+    default void merge(List<MemberClaim> claims, Bytes encoded, long now) {}
 }

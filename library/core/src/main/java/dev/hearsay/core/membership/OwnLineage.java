@@ -163,7 +163,7 @@ public final class OwnLineage implements MergeRule {
     }
 
     @Override
-    public @Nullable Refusal refuse(List<Claim> claims, Bytes encoded, @Nullable Call call) {
+    public @Nullable Refusal refuse(List<MemberClaim> claims, Bytes encoded, @Nullable Call call) {
         Lineage theirs = state == null ? null : Lineage.decode(encoded);
         if (theirs == null) {
             return null;
@@ -200,9 +200,9 @@ public final class OwnLineage implements MergeRule {
      * Returns whether the two lists show one cluster. One process in both is not enough, because its seeds may have led it
      * to two. But a live member that announces no process has no lineage either, and connects all who list it.
      */
-    private boolean haveMerged(List<Claim> claims) {
+    private boolean haveMerged(List<MemberClaim> claims) {
         int shared = 0;
-        for (Claim claim : claims) {
+        for (MemberClaim claim : claims) {
             Member known = node.table().find(claim.node());
             int process = node.peers().process(claim.meta());
             if (known == null || process != node.peers().process(known.meta())) {
@@ -220,7 +220,7 @@ public final class OwnLineage implements MergeRule {
     }
 
     @Override
-    public void merge(List<Claim> claims, Bytes encoded, long now) {
+    public void merge(List<MemberClaim> claims, Bytes encoded, long now) {
         if (state == null || claims.stream().allMatch(claim -> claim.node().equals(node.name()))) {
             return;
         }

@@ -36,7 +36,7 @@ public interface Peers {
 
     /**
      * Returns within how many nanoseconds a member with that metadata will be back; 0 if it announces no restart. See
-     * {@link Restarts}.
+     * {@link AnnouncedRestarts}.
      */
     default long restartNanos(Bytes meta) {
         return 0;

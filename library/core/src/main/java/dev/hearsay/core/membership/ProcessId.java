@@ -11,7 +11,7 @@ package dev.hearsay.core.membership;
  */
 public record ProcessId(int number, long incarnation) {
     /** Returns the id of the process that a claim is about. */
-    static ProcessId of(Claim claim, Peers peers) {
+    static ProcessId of(MemberClaim claim, Peers peers) {
         return new ProcessId(peers.process(claim.meta()), claim.incarnation());
     }
 

@@ -24,8 +24,8 @@ public final class Strangers {
     }
 
     /** Notes the members of a cluster that this node does not merge with. */
-    public void onRefused(List<Claim> claims) {
-        for (Claim claim : claims) {
+    public void onRefused(List<MemberClaim> claims) {
+        for (MemberClaim claim : claims) {
             if (claim.state().live() && foreign.add(claim.address()) && foreign.size() > MAX_FOREIGN) {
                 foreign.remove(foreign.iterator().next());
             }

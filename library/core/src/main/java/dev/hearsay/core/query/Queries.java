@@ -1,10 +1,10 @@
 package dev.hearsay.core.query;
 
 import dev.hearsay.core.Counters.Counter;
-import dev.hearsay.core.Delegate;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.NoRoom;
+import dev.hearsay.core.NodeDelegate;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Timer;
 import dev.hearsay.core.dissemination.Dissemination;
@@ -44,7 +44,7 @@ public final class Queries {
     private final NodeContext node;
     private final SummedTable table;
     private final Membership membership;
-    private final Delegate delegate;
+    private final NodeDelegate delegate;
     private final QueryBuffer heard;
 
     /** In the order in which they were asked. */
@@ -77,7 +77,7 @@ public final class Queries {
         }
     }
 
-    public Queries(NodeContext node, Membership membership, Delegate delegate, QueryBuffer heard) {
+    public Queries(NodeContext node, Membership membership, NodeDelegate delegate, QueryBuffer heard) {
         this.node = node;
         this.table = node.table();
         this.membership = membership;

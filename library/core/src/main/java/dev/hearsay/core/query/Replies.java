@@ -4,9 +4,9 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.AnswerBudget;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Counters.Counter;
-import dev.hearsay.core.Delegate;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Message;
+import dev.hearsay.core.NodeDelegate;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
@@ -47,7 +47,7 @@ public final class Replies {
     private final NodeContext node;
     private final MemberTable table;
     private final Membership membership;
-    private final Delegate delegate;
+    private final NodeDelegate delegate;
     private final QueryBuffer heard;
     private final Queries own;
     private final AnswerBudget budget;
@@ -66,7 +66,7 @@ public final class Replies {
     public Replies(
             NodeContext node,
             Membership membership,
-            Delegate delegate,
+            NodeDelegate delegate,
             QueryBuffer heard,
             Queries own,
             AnswerBudget budget,

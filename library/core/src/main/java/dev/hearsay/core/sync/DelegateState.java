@@ -3,8 +3,8 @@ package dev.hearsay.core.sync;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Counters;
 import dev.hearsay.core.Counters.Counter;
-import dev.hearsay.core.Delegate;
 import dev.hearsay.core.Event;
+import dev.hearsay.core.NodeDelegate;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.StreamMessage.Digest;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * application.
  */
 public final class DelegateState {
-    private final Delegate delegate;
+    private final NodeDelegate delegate;
     private final Membership membership;
     private final Intents intents;
     private final UserEvents events;
@@ -34,7 +34,7 @@ public final class DelegateState {
 
     /** Takes Serf's components, which are used only if the delegate is Serf. */
     public DelegateState(
-            Delegate delegate,
+            NodeDelegate delegate,
             Membership membership,
             Intents intents,
             UserEvents events,

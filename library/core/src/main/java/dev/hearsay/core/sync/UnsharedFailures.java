@@ -1,7 +1,7 @@
 package dev.hearsay.core.sync;
 
-import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.MemberTable;
 import dev.hearsay.core.membership.SummedTable;
@@ -36,9 +36,9 @@ final class UnsharedFailures {
      *
      * @param covered selects the members that the list is about
      */
-    void learn(List<Claim> claims, Predicate<Member> covered) {
+    void learn(List<MemberClaim> claims, Predicate<Member> covered) {
         long offset = 0;
-        for (Claim claim : claims) {
+        for (MemberClaim claim : claims) {
             if (claim.state() == MemberState.DEAD && isUnknownOrFailed(claim.node())) {
                 offset += SummedTable.hash(new Member(claim, false, 0));
             }

@@ -11,8 +11,8 @@ import dev.hearsay.core.Counters;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.Versions;
-import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +24,7 @@ class CoordinatesTest {
 
     private static Member member(String name) {
         Address address = Address.ipv4(10, 0, 0, 2, 7946);
-        return new Member(new Claim(name, 1, address, Bytes.EMPTY, Versions.SERF, MemberState.ALIVE), false, 0);
+        return new Member(new MemberClaim(name, 1, address, Bytes.EMPTY, Versions.SERF, MemberState.ALIVE), false, 0);
     }
 
     private static Coordinate at(double x) {

@@ -8,8 +8,8 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.HashCache;
 import dev.hearsay.core.Versions;
-import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import java.time.Duration;
 import java.util.List;
@@ -97,6 +97,7 @@ class RoundTripsTest {
 
     private static Member member(int i) {
         Address address = Address.ipv4(10, i >> 16, i >> 8 & 0xFF, i & 0xFF, 7946);
-        return new Member(new Claim("n" + i, 1, address, Bytes.EMPTY, Versions.SERF, MemberState.ALIVE), false, 0);
+        return new Member(
+                new MemberClaim("n" + i, 1, address, Bytes.EMPTY, Versions.SERF, MemberState.ALIVE), false, 0);
     }
 }

@@ -13,9 +13,9 @@ import dev.hearsay.core.Message;
 import dev.hearsay.core.Sizes;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Versions;
-import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.DenseMemberTable;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.state.Entry;
 import java.util.ArrayList;
@@ -299,7 +299,8 @@ class DisseminationTest {
     private void grow(int n) {
         while (table.size() < n) {
             Address address = Address.ipv4(10, 0, 0, 1, 1);
-            Claim claim = new Claim("n" + table.size(), 1, address, Bytes.EMPTY, Versions.SERF, MemberState.ALIVE);
+            MemberClaim claim =
+                    new MemberClaim("n" + table.size(), 1, address, Bytes.EMPTY, Versions.SERF, MemberState.ALIVE);
             table.put(new Member(claim, false, 0));
         }
     }

@@ -23,17 +23,17 @@ class AdmissionRulesTest {
     private static final AdmissionRules BOTH = new AdmissionRules(AllowList.of(List.of("10.0.0.0/8")), true);
 
     /** Remembers what it is asked, and refuses whoever is called "vetoed". */
-    private static final class Application implements Admission {
+    private static final class Application implements AdmissionCheck {
         final List<String> asked = new ArrayList<>();
 
         @Override
-        public @Nullable String refuse(Claim claim) {
+        public @Nullable String refuse(MemberClaim claim) {
             asked.add(claim.node());
             return claim.node().equals("vetoed") ? "not with us" : null;
         }
 
         @Override
-        public @Nullable String refuseMerge(List<Claim> claims) {
+        public @Nullable String refuseMerge(List<MemberClaim> claims) {
             asked.add("merge of " + claims.size());
             return claims.size() > 2 ? "too many" : null;
         }
@@ -91,7 +91,7 @@ class AdmissionRulesTest {
         assertNull(rules.refuseMerge(List.of(claim("far", 11), claim("near", 10))), "each counts for itself");
         assertEquals("too many", rules.refuseMerge(List.of(claim("a", 10), claim("b", 10), claim("c", 10))));
         assertNull(rules.refuseMerge(List.of()));
-        Claim dead = new Claim("far", 1, address(11), Bytes.EMPTY, Versions.SERF, MemberState.DEAD);
+        MemberClaim dead = new MemberClaim("far", 1, address(11), Bytes.EMPTY, Versions.SERF, MemberState.DEAD);
         assertNull(rules.refuseMerge(List.of(dead)), "the dead are no newcomers");
     }
 
@@ -127,8 +127,8 @@ class AdmissionRulesTest {
         return new Identity(name, address(network), Bytes.EMPTY, Versions.SERF, 1);
     }
 
-    private static Claim claim(String name, int network) {
-        return new Claim(name, 1, address(network), Bytes.EMPTY, Versions.SERF, MemberState.ALIVE);
+    private static MemberClaim claim(String name, int network) {
+        return new MemberClaim(name, 1, address(network), Bytes.EMPTY, Versions.SERF, MemberState.ALIVE);
     }
 
     private static Address address(int network) {

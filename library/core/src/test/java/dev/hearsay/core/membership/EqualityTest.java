@@ -13,8 +13,9 @@ class EqualityTest {
     @Test
     void recordsWithWrittenOutMethodsCompareEveryComponent() throws Exception {
         Versions other = new Versions(9, 9, 9, 9, 9, 9);
-        Claim a = new Claim("a", 1, Address.of(new byte[4], 1), Bytes.of("a"), Versions.SERF, MemberState.ALIVE);
-        Claim b = new Claim("b", 2, Address.of(new byte[4], 2), Bytes.of("b"), other, MemberState.DEAD);
+        MemberClaim a =
+                new MemberClaim("a", 1, Address.of(new byte[4], 1), Bytes.of("a"), Versions.SERF, MemberState.ALIVE);
+        MemberClaim b = new MemberClaim("b", 2, Address.of(new byte[4], 2), Bytes.of("b"), other, MemberState.DEAD);
         assertEachComponentCounts(Versions.SERF, other);
         assertEachComponentCounts(a, b);
         assertEachComponentCounts(new Member(a, false, false, 1), new Member(b, true, true, 2));

@@ -27,7 +27,7 @@ abstract class MemberTableContract {
 
     private static Member member(String name, MemberState state, long since) {
         Address address = Address.ipv4(10, 0, 0, 1, 7946);
-        return new Member(new Claim(name, 1, address, Bytes.EMPTY, Versions.SERF, state), false, since);
+        return new Member(new MemberClaim(name, 1, address, Bytes.EMPTY, Versions.SERF, state), false, since);
     }
 
     private MemberTable of(Member... members) {
@@ -109,7 +109,8 @@ abstract class MemberTableContract {
         assertNull(table.find(address));
         table.put(member("b", MemberState.ALIVE));
         assertEquals(table.at(0), table.find(address));
-        Claim moved = new Claim("b", 2, Address.ipv4(10, 0, 0, 3, 7946), Bytes.EMPTY, Versions.SERF, MemberState.ALIVE);
+        MemberClaim moved =
+                new MemberClaim("b", 2, Address.ipv4(10, 0, 0, 3, 7946), Bytes.EMPTY, Versions.SERF, MemberState.ALIVE);
         table.put(new Member(moved, false, 0));
         assertNull(table.find(address));
         assertEquals(table.at(0), table.find(moved.address()));

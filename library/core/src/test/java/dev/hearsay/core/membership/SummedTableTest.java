@@ -48,7 +48,7 @@ class SummedTableTest {
 
     @Test
     void whatever_gossip_says_about_a_member_counts_and_nothing_else() {
-        Claim claim = new Claim("n1", 1, ADDRESS, Bytes.EMPTY, Versions.SERF, MemberState.ALIVE);
+        MemberClaim claim = new MemberClaim("n1", 1, ADDRESS, Bytes.EMPTY, Versions.SERF, MemberState.ALIVE);
         Set<Long> hashes = new HashSet<>();
         hashes.add(SummedTable.hash(new Member(claim, false, 0)));
         hashes.add(SummedTable.hash(new Member(claim, true, 0)));
@@ -57,10 +57,10 @@ class SummedTableTest {
         hashes.add(SummedTable.hash(member("n1", 1, 1)));
         hashes.add(SummedTable.hash(member("n1", 1, 2)));
         hashes.add(SummedTable.hash(new Member(
-                new Claim("n1", 1, ADDRESS, Bytes.of((byte) 0), Versions.SERF, MemberState.ALIVE), false, 0)));
+                new MemberClaim("n1", 1, ADDRESS, Bytes.of((byte) 0), Versions.SERF, MemberState.ALIVE), false, 0)));
         Address moved = Address.ipv4(10, 0, 0, 1, 7947);
         hashes.add(SummedTable.hash(
-                new Member(new Claim("n1", 1, moved, Bytes.EMPTY, Versions.SERF, MemberState.ALIVE), false, 0)));
+                new Member(new MemberClaim("n1", 1, moved, Bytes.EMPTY, Versions.SERF, MemberState.ALIVE), false, 0)));
         assertEquals(8, hashes.size());
         // Since when, and whether this node damps it, is its own affair.
         assertEquals(
@@ -78,12 +78,13 @@ class SummedTableTest {
         assertEquals(
                 -2664753088797591713L,
                 SummedTable.hash(
-                        new Member(new Claim("n1", 1, v6, Bytes.EMPTY, Versions.SERF, MemberState.ALIVE), false, 0)));
+                        new Member(
+                                new MemberClaim("n1", 1, v6, Bytes.EMPTY, Versions.SERF, MemberState.ALIVE), false, 0)));
     }
 
     private static Member member(String name, long incarnation, int state) {
         return new Member(
-                new Claim(name, incarnation, ADDRESS, Bytes.EMPTY, Versions.SERF, MemberState.values()[state]),
+                new MemberClaim(name, incarnation, ADDRESS, Bytes.EMPTY, Versions.SERF, MemberState.values()[state]),
                 false,
                 0);
     }

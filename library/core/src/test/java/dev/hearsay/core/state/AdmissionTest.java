@@ -17,7 +17,7 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.TestSizes;
 import dev.hearsay.core.Timer;
-import dev.hearsay.core.membership.Admission;
+import dev.hearsay.core.membership.AdmissionCheck;
 import dev.hearsay.core.membership.DenseMemberTable;
 import dev.hearsay.core.membership.NodeContext;
 import dev.hearsay.core.membership.SummedTable;
@@ -274,7 +274,7 @@ public class AdmissionTest {
                 new SummedTable(new DenseMemberTable()),
                 new TestSizes(),
                 (member, ability) -> true,
-                Admission.ANYBODY,
+                AdmissionCheck.ANYBODY,
                 new LocalHealth(Config.lan(), counters),
                 counters,
                 new Prng(1));

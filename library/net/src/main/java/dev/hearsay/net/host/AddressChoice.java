@@ -46,7 +46,7 @@ public record AddressChoice(@Nullable LocalAddress chosen, String reason, List<L
      * @param seed where the node will join first; null if that is not known
      */
     public static AddressChoice of(
-            boolean v6, @Nullable InetAddress seed, List<LocalAddress> addresses, Routes routes) {
+            boolean v6, @Nullable InetAddress seed, List<LocalAddress> addresses, RoutingTable routes) {
         LocalAddress first = find(routes.source(v6 ? SOMEWHERE_V6 : SOMEWHERE), addresses);
         LocalAddress second = find(routes.source(v6 ? SOMEWHERE : SOMEWHERE_V6), addresses);
         List<LocalAddress> usable = new ArrayList<>();

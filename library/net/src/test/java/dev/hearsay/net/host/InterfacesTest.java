@@ -68,6 +68,6 @@ class InterfacesTest {
         assertTrue(Interfaces.addresses().stream().anyMatch(each -> each.ip().equals(loopback)));
         assertTrue(Interfaces.has(loopback));
         assertFalse(Interfaces.has(InetAddress.getByName("192.0.2.1")));
-        assertEquals(loopback, Routes.OF_KERNEL.source(loopback));
+        assertEquals(loopback, RoutingTable.OF_KERNEL.source(loopback));
     }
 }

@@ -2,7 +2,7 @@ package dev.hearsay.node.entity;
 
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.runtime.ConditionKind;
-import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.EnumCounters;
 
 /** The metrics and conditions of one type. They name no key, because keys may be personal data. Thread-safe. */
 final class EntityReports {
@@ -18,9 +18,9 @@ final class EntityReports {
 
     private final FeatureContext context;
     private final String name;
-    private final Counters<Figure> figures;
+    private final EnumCounters<Figure> figures;
 
-    EntityReports(FeatureContext context, String name, Counters<Figure> figures) {
+    EntityReports(FeatureContext context, String name, EnumCounters<Figure> figures) {
         this.context = context;
         this.name = name;
         this.figures = figures;

@@ -10,7 +10,7 @@ import dev.hearsay.node.feature.Stage;
 import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.partition.NodePartitions;
 import dev.hearsay.node.partition.Subject;
-import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.EnumCounters;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +25,8 @@ public final class NodeEntities implements HandsOver {
     private static final int INTERRUPT_DIVISOR = 8;
 
     private final FeatureContext context;
-    private final Counters<EntityReports.Figure> figures = new Counters<>("hearsay.", EntityReports.Figure.class);
+    private final EnumCounters<EntityReports.Figure> figures =
+            new EnumCounters<>("hearsay.", EntityReports.Figure.class);
     private final List<EntityTable<?>> tables = new CopyOnWriteArrayList<>();
 
     /** Starts nothing. */

@@ -37,7 +37,7 @@ final class SourceCaller {
     private final int port;
     private final Consumer<SourceCaller> onOutcome;
     private final BiConsumer<String, List<Address>> onCompleteList;
-    private final SplitWatch split = new SplitWatch();
+    private final OutsiderWatch split = new OutsiderWatch();
     private final CompletableFuture<Void> withdrawn = new CompletableFuture<>();
 
     /** Completes when the latest call has returned. */

@@ -14,7 +14,7 @@ import dev.hearsay.node.feature.Voters;
 import dev.hearsay.node.log.ActivityLog;
 import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.runtime.ConditionKind;
-import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.EnumCounters;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.node.state.transfer.StateFetches.Mark;
@@ -99,7 +99,7 @@ final class LeaseDriver {
     private final Voters voters;
     private final ClaimTable table;
     private final Runnable onClaimsChanged;
-    private final Counters<Count> counters = new Counters<>("hearsay.", Count.class);
+    private final EnumCounters<Count> counters = new EnumCounters<>("hearsay.", Count.class);
     private final AtomicLong lastId = new AtomicLong();
     private final Output out = new Output(false);
     private final Output releasing = new Output(true);

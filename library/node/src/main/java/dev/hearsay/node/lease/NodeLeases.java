@@ -26,7 +26,7 @@ import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.feature.Voters;
 import dev.hearsay.node.link.Links;
 import dev.hearsay.node.runtime.CallLimiter;
-import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.EnumCounters;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.text.Durations;
 import dev.hearsay.wire.Capability;
@@ -65,7 +65,7 @@ public final class NodeLeases implements Leases, HandsOver {
     private final ClaimTable table = new ClaimTable();
     private final List<ListenerQueue<String>> listeners = new CopyOnWriteArrayList<>();
     private final LeaseDriver driver;
-    private final Counters<JobRun.Outcome> jobOutcomes = new Counters<>("hearsay.jobs_", JobRun.Outcome.class);
+    private final EnumCounters<JobRun.Outcome> jobOutcomes = new EnumCounters<>("hearsay.jobs_", JobRun.Outcome.class);
 
     /** Changed on the loop. */
     private final Set<Contender> contenders = Collections.synchronizedSet(new LinkedHashSet<>());

@@ -10,7 +10,7 @@ import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.runtime.ConditionKind;
-import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.EnumCounters;
 import dev.hearsay.node.runtime.LogLimit;
 import java.time.Duration;
 import java.util.Map;
@@ -47,7 +47,7 @@ final class PeriodicJob implements Contender {
     private final JobRun.Body job;
     private final Bid bid;
     private final NodeJobOffers.Offer offer;
-    private final Counters<JobRun.Outcome> outcomes;
+    private final EnumCounters<JobRun.Outcome> outcomes;
     private final CooldownStore cooldowns;
     private final EntryId cooldown;
     private final LogLimit warnings = new LogLimit();
@@ -72,7 +72,7 @@ final class PeriodicJob implements Contender {
             Bid bid,
             NodeJobOffers.Offer offer,
             CooldownStore cooldowns,
-            Counters<JobRun.Outcome> outcomes) {
+            EnumCounters<JobRun.Outcome> outcomes) {
         String group = context.setup().voters().group();
         this.context = context;
         this.name = name;

@@ -7,7 +7,7 @@ import dev.hearsay.api.message.RequestException;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.Member;
-import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.EnumCounters;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Trailer;
@@ -53,7 +53,7 @@ public final class Links {
     final UplinkWindow uplink = new UplinkWindow();
     final Buffers queued = new Buffers(this, LinkCount.LINK_BYTES_QUEUED);
     final Buffers partial = new Buffers(this, LinkCount.LINK_BYTES_PARTIAL);
-    public final Counters<LinkCount> counters = new Counters<>("hearsay.", LinkCount.class);
+    public final EnumCounters<LinkCount> counters = new EnumCounters<>("hearsay.", LinkCount.class);
 
     private final String self;
     private final Connection.Dialer dialer;

@@ -6,7 +6,7 @@ import dev.hearsay.api.message.Request;
 import dev.hearsay.node.callback.InterruptibleTask;
 import dev.hearsay.node.partition.HandoffLog.Gauge;
 import dev.hearsay.node.partition.HandoffOutbox.Discard;
-import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.EnumCounters;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +38,7 @@ final class Application {
     private final Map<Integer, Work> work = new ConcurrentSkipListMap<>();
 
     /** At most one load and one release wait for each partition. The member's limits on requests bound the rest. */
-    private final CallQueue queue;
+    private final PartitionCallQueue queue;
 
     private final CallRunner runner;
     private final BacklogMonitor backlog;
@@ -95,15 +95,15 @@ final class Application {
         this.host = host;
         this.settings = settings;
         this.onLoadEnded = onLoadEnded;
-        this.queue = new CallQueue(settings.loadConcurrency());
+        this.queue = new PartitionCallQueue(settings.loadConcurrency());
         this.runner =
                 new CallRunner(queue, settings.concurrency(), host.callbacks().untracked(), host.loop()::nanoTime);
         this.backlog = new BacklogMonitor(host.loop(), settings, queue);
         this.turns = new KeyTurns(host.loop(), settings.name());
     }
 
-    private void submit(Call.Kind kind, int partition, Runnable action, Runnable otherwise) {
-        runner.submit(new Call(kind, partition, action, otherwise));
+    private void submit(PartitionCall.Kind kind, int partition, Runnable action, Runnable otherwise) {
+        runner.submit(new PartitionCall(kind, partition, action, otherwise));
         backlog.watch();
     }
 
@@ -124,7 +124,7 @@ final class Application {
             held.cancelRetry = null;
         }
         if (held.state == null) {
-            submit(Call.Kind.LOAD, partition, () -> load(partition, held), () -> {});
+            submit(PartitionCall.Kind.LOAD, partition, () -> load(partition, held), () -> {});
         }
     }
 
@@ -250,7 +250,7 @@ final class Application {
                             : redirect());
         };
         waitingRequests.incrementAndGet();
-        Runnable start = () -> submit(Call.Kind.REQUEST, partition, call, otherwise);
+        Runnable start = () -> submit(PartitionCall.Kind.REQUEST, partition, call, otherwise);
         if (settings.takesTurns()) {
             turns.add(partition, key, new KeyTurns.Turn(request, start, otherwise, begun, answered));
         } else {
@@ -367,7 +367,7 @@ final class Application {
                 passOnUnread.run();
             }
         };
-        submit(Call.Kind.RELEASE, partition, call, passOnUnread);
+        submit(PartitionCall.Kind.RELEASE, partition, call, passOnUnread);
     }
 
     /** Takes over the releases that an earlier handoff on this node has begun. */
@@ -391,7 +391,7 @@ final class Application {
         return held != null && held.loaded;
     }
 
-    void addGauges(Counters<Gauge> gauges, List<Integer> owned) {
+    void addGauges(EnumCounters<Gauge> gauges, List<Integer> owned) {
         work.values().forEach(held -> gauges.add(held.loaded ? Gauge.PARTITIONS_HELD : Gauge.PARTITIONS_LOADING, 1));
         gauges.add(
                 Gauge.PARTITIONS_WAITING,

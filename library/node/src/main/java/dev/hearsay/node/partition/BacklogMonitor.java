@@ -4,18 +4,21 @@ import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.concurrent.TimeUnit;
 
-/** Raises a condition while a {@link CallQueue} has a lasting backlog. An idle queue costs no timer. Runs on the loop. */
+/**
+ * Raises a condition while a {@link PartitionCallQueue} has a lasting backlog. An idle queue costs no timer. Runs on
+ * the loop.
+ */
 final class BacklogMonitor {
     /** A backlog counts once it has lasted as long as a request's default timeout. */
     private static final int LASTING_SECONDS = 10;
 
     private final NodeLoop loop;
     private final HandoffSettings settings;
-    private final CallQueue queue;
+    private final PartitionCallQueue queue;
     private boolean scheduled;
     private int seconds;
 
-    BacklogMonitor(NodeLoop loop, HandoffSettings settings, CallQueue queue) {
+    BacklogMonitor(NodeLoop loop, HandoffSettings settings, PartitionCallQueue queue) {
         this.loop = loop;
         this.settings = settings;
         this.queue = queue;

@@ -8,12 +8,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the calls of a {@link CallQueue} on a bounded number of the executor's threads. A worker chooses its call only once
- * it has a thread, so a small executor does not change the order. The queue's lock makes the writes of each call visible
- * to the next. Thread-safe.
+ * Runs the calls of a {@link PartitionCallQueue} on a bounded number of the executor's threads. A worker chooses its
+ * call only once it has a thread, so a small executor does not change the order. The queue's lock makes the writes of
+ * each call visible to the next. Thread-safe.
  */
 final class CallRunner {
-    private final CallQueue queue;
+    private final PartitionCallQueue queue;
     private final int concurrency;
     private final Callbacks callbacks;
     private final LongSupplier clock;
@@ -26,14 +26,14 @@ final class CallRunner {
     /** The workers that are due to choose a call. */
     private int woken;
 
-    CallRunner(CallQueue queue, int concurrency, Callbacks callbacks, LongSupplier clock) {
+    CallRunner(PartitionCallQueue queue, int concurrency, Callbacks callbacks, LongSupplier clock) {
         this.queue = queue;
         this.concurrency = concurrency;
         this.callbacks = callbacks;
         this.clock = clock;
     }
 
-    void submit(Call call) {
+    void submit(PartitionCall call) {
         queue.add(call);
         wakeWorkers();
     }
@@ -57,16 +57,16 @@ final class CallRunner {
     }
 
     /** Returns the worker's next call. Without one, the worker becomes idle. */
-    private synchronized @Nullable Call begin(Worker worker) {
+    private synchronized @Nullable PartitionCall begin(Worker worker) {
         woken--;
-        Call call = queue.poll();
+        PartitionCall call = queue.poll();
         if (call == null) {
             idle.push(worker);
         }
         return call;
     }
 
-    private synchronized void finish(Call call, long tookNanos) {
+    private synchronized void finish(PartitionCall call, long tookNanos) {
         woken++;
         queue.finish(call, tookNanos);
     }
@@ -76,7 +76,7 @@ final class CallRunner {
         final ListenerQueue<Worker> turns = new ListenerQueue<>(Worker::runCall, 1, callbacks, () -> {});
 
         private void runCall() {
-            Call call = begin(this);
+            PartitionCall call = begin(this);
             if (call == null) {
                 return;
             }
@@ -95,7 +95,7 @@ final class CallRunner {
 
         @Override
         public void onDropped() {
-            for (Call call = begin(this); call != null; call = begin(this)) {
+            for (PartitionCall call = begin(this); call != null; call = begin(this)) {
                 call.otherwise().run();
                 finish(call, 0);
             }

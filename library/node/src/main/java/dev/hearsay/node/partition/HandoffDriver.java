@@ -9,7 +9,7 @@ import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.core.Address;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.presence.NodePresence;
-import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.EnumCounters;
 import dev.hearsay.wire.binary.BinaryReader;
 import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.Arrays;
@@ -97,7 +97,7 @@ final class HandoffDriver implements HandoffOutbox {
     }
 
     /** Any thread. */
-    void addGauges(Counters<HandoffLog.Gauge> gauges, List<Integer> owned) {
+    void addGauges(EnumCounters<HandoffLog.Gauge> gauges, List<Integer> owned) {
         application.addGauges(gauges, owned);
     }
 

@@ -49,16 +49,16 @@ record Inventory(
      * @param reserved in a reply, that the asker must not acquire it. In a take, that it answers an offer
      * @param loading whether it is active, but {@code onAcquire} has yet to return
      */
-    record Item(int partition, History history, boolean active, boolean given, boolean reserved, boolean loading) {
-        Item(int partition, History history, boolean active, boolean given, boolean reserved) {
+    record Item(int partition, CopyHistory history, boolean active, boolean given, boolean reserved, boolean loading) {
+        Item(int partition, CopyHistory history, boolean active, boolean given, boolean reserved) {
             this(partition, history, active, given, reserved, false);
         }
 
         static Item none(int partition) {
-            return new Item(partition, History.NONE, false, false, false);
+            return new Item(partition, CopyHistory.NONE, false, false, false);
         }
 
-        Lineage lineage() {
+        CopyLineage lineage() {
             return history.lineage();
         }
 
@@ -70,7 +70,7 @@ record Inventory(
             return new Item(partition, history, active, given, reserved, value);
         }
 
-        Item withHistory(History other) {
+        Item withHistory(CopyHistory other) {
             return new Item(partition, other, active, given, reserved, loading);
         }
 

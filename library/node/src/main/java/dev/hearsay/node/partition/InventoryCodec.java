@@ -42,7 +42,7 @@ record InventoryCodec(long nowNanos) implements Codec<Inventory> {
         BinaryWriter out = new BinaryWriter().i32(value.keyspace()).i64(value.version());
         out.list(I32, value.items(), item -> writeItem(item, out)).list(I32, value.peers(), out::text);
         out.u8(SENDER).text(value.sender()).list(I32, value.silent(), out::text).u8(HISTORIES);
-        value.items().stream().map(Item::history).filter(History::exists).forEach(each -> writeHistory(each, out));
+        value.items().stream().map(Item::history).filter(CopyHistory::exists).forEach(each -> writeHistory(each, out));
         out.u8(MOVES).i64(value.unmovedNanos());
         boolean hasDigest = !value.digest().equals(MemberDigest.NONE);
         if (value.allowance() > 0 || !value.holders().isEmpty() || hasDigest) {
@@ -64,7 +64,7 @@ record InventoryCodec(long nowNanos) implements Codec<Inventory> {
                 | (item.loading() ? LOADING : 0));
     }
 
-    private void writeHistory(History history, BinaryWriter out) {
+    private void writeHistory(CopyHistory history, BinaryWriter out) {
         out.i64(TimeUnit.NANOSECONDS.toMillis(nowNanos - history.beganNanos()));
         out.list(I32, history.settled(), lineage -> writeLineage(lineage, out));
     }
@@ -75,7 +75,7 @@ record InventoryCodec(long nowNanos) implements Codec<Inventory> {
         out.u16(address == null ? 0 : address.port()).i64(holder.until() - nowNanos);
     }
 
-    private static void writeLineage(Lineage lineage, BinaryWriter out) {
+    private static void writeLineage(CopyLineage lineage, BinaryWriter out) {
         out.i64(lineage.origin(), lineage.handoffs());
     }
 
@@ -125,9 +125,10 @@ record InventoryCodec(long nowNanos) implements Codec<Inventory> {
     /** The rest of its history follows in a later part. */
     private Item item(BinaryReader in) {
         int partition = in.u16();
-        Lineage lineage = lineage(in);
+        CopyLineage lineage = lineage(in);
         int flags = in.u8();
-        History history = lineage.equals(Lineage.NONE) ? History.NONE : new History(lineage, nowNanos, List.of());
+        CopyHistory history =
+                lineage.equals(CopyLineage.NONE) ? CopyHistory.NONE : new CopyHistory(lineage, nowNanos, List.of());
         return new Item(
                 partition,
                 history,
@@ -138,15 +139,15 @@ record InventoryCodec(long nowNanos) implements Codec<Inventory> {
     }
 
     private Item withHistory(Item item, BinaryReader in) {
-        return item.withHistory(new History(item.lineage(), ago(in.i64()), list(in, () -> lineage(in))));
+        return item.withHistory(new CopyHistory(item.lineage(), ago(in.i64()), list(in, () -> lineage(in))));
     }
 
     private long ago(long millis) {
         return nowNanos - TimeUnit.MILLISECONDS.toNanos(Math.max(0, Math.min(millis, MAX_AGE_MILLIS)));
     }
 
-    private static Lineage lineage(BinaryReader in) {
-        return new Lineage(in.i64(), in.i64());
+    private static CopyLineage lineage(BinaryReader in) {
+        return new CopyLineage(in.i64(), in.i64());
     }
 
     private static <T> List<T> list(BinaryReader in, Supplier<T> item) {

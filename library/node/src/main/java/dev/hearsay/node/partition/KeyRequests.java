@@ -13,8 +13,8 @@ import dev.hearsay.api.message.RequestTimeoutException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.node.callback.HandlerReplies;
 import dev.hearsay.node.callback.Promises;
-import dev.hearsay.node.callback.Replies;
 import dev.hearsay.node.request.Interception;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.CallLimiter;
@@ -236,7 +236,7 @@ final class KeyRequests {
             // An application's codec must not run on the loop.
             host.promises().run(() -> {
                 try {
-                    result.complete(Replies.decode(type.reply(), bytes));
+                    result.complete(HandlerReplies.decode(type.reply(), bytes));
                 } catch (RuntimeException | Error e) {
                     result.completeExceptionally(e);
                 }

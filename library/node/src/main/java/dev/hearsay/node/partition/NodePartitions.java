@@ -19,7 +19,7 @@ import dev.hearsay.node.feature.Stage;
 import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.feature.TagRoom;
 import dev.hearsay.node.request.Requests;
-import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.EnumCounters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 
 /** All partition maps of one node. Runs on the loop, unless stated otherwise. */
 public final class NodePartitions implements Partitions.Lifecycle, OwnedKeys, HandsOver {
-    final Counters<HandoffLog.Count> counters = new Counters<>("hearsay.", HandoffLog.Count.class);
+    final EnumCounters<HandoffLog.Count> counters = new EnumCounters<>("hearsay.", HandoffLog.Count.class);
     final OpenRequests openRequests;
 
     private final Host host;
@@ -297,7 +297,7 @@ public final class NodePartitions implements Partitions.Lifecycle, OwnedKeys, Ha
     @Override
     public void addFigures(Map<String, Object> figures) {
         counters.addTo(figures);
-        Counters<HandoffLog.Gauge> gauges = new Counters<>("hearsay.", HandoffLog.Gauge.class);
+        EnumCounters<HandoffLog.Gauge> gauges = new EnumCounters<>("hearsay.", HandoffLog.Gauge.class);
         for (LivePartitions partitions : open) {
             HandoffDriver handoff = partitions.handoff();
             if (handoff != null) {

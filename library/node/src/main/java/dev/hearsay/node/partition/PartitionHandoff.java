@@ -108,7 +108,7 @@ final class PartitionHandoff {
     /** The driver's last word on what this node may acquire. Like the map, it is an input. */
     private Arrival.Stage arrival = Arrival.Stage.HELD;
 
-    private @Nullable Survey survey;
+    private @Nullable PartitionSurvey survey;
 
     PartitionHandoff(
             String self,
@@ -143,7 +143,7 @@ final class PartitionHandoff {
     /** Takes the steps that the input has made possible. */
     void afterInput() {
         if (survey != null && survey.advance(peers, questions, clock.nanos())) {
-            Survey over = survey;
+            PartitionSurvey over = survey;
             survey = null;
             over.conclude(arrival == Arrival.Stage.ARRIVED, peers, questions, clock, slot -> {
                 slot.transfers.forEach(transfers::add);
@@ -341,7 +341,7 @@ final class PartitionHandoff {
                 }
             }
             if (!wanted.isEmpty() && survey == null) {
-                survey = new Survey(wanted, clock.nanos());
+                survey = new PartitionSurvey(wanted, clock.nanos());
             } else if (!wanted.isEmpty()) {
                 clock.retry();
             }
@@ -432,7 +432,7 @@ final class PartitionHandoff {
                 restart();
             } else if (slot.is(State.TAKING)) {
                 slot.cancel();
-                clock.retry(failure == null ? Survey.otherMap(transfer.copy.member()) : failure);
+                clock.retry(failure == null ? PartitionSurvey.otherMap(transfer.copy.member()) : failure);
             }
         });
     }

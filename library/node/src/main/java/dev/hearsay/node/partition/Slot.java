@@ -63,7 +63,7 @@ final class Slot {
     private State state = State.NONE;
 
     /** Of this node's copy. That stays after its release, because a reply may get lost. */
-    private History history = History.NONE;
+    private CopyHistory history = CopyHistory.NONE;
 
     private byte[] released = NO_STATE;
 
@@ -123,10 +123,10 @@ final class Slot {
     }
 
     /** Notes a peer's copy. One that those being taken do not cover ends that attempt. */
-    void notice(History shown) {
-        List<History> known = answers.stream()
+    void notice(CopyHistory shown) {
+        List<CopyHistory> known = answers.stream()
                 .map(copy -> copy.item.history())
-                .filter(History::exists)
+                .filter(CopyHistory::exists)
                 .toList();
         contested |= shown.exists() && known.stream().anyMatch(shown::conflictsWith);
         if (is(State.TAKING) && shown.exists() && known.stream().noneMatch(each -> each.covers(shown))) {
@@ -250,7 +250,7 @@ final class Slot {
                 .filter(copy -> answers.stream().noneMatch(answer -> answer.member.equals(copy.member)))
                 .forEach(all::add);
         // A parked copy and its source are one. This node's own comes first, and then one that is on its way.
-        Set<Lineage> given = new HashSet<>();
+        Set<CopyLineage> given = new HashSet<>();
         List<Copy> distinct = all.stream()
                 .sorted(Comparator.comparing((Copy copy) -> !copy.member.isEmpty())
                         .thenComparing(copy -> transfer(copy).isEmpty()))
@@ -277,8 +277,8 @@ final class Slot {
                 .toList();
     }
 
-    private History successor(int fork) {
-        List<History> histories =
+    private CopyHistory successor(int fork) {
+        List<CopyHistory> histories =
                 rivals.stream().map(copy -> copy.item.history()).toList();
         return histories.get(0).next(histories, fork);
     }
@@ -311,7 +311,7 @@ final class Slot {
             out.discarded(partition, released, Discard.OUTRANKED);
         }
         history = rivals.isEmpty()
-                ? new History(new Lineage(now.poolMillis() - salt, 0), now.nanos(), List.of())
+                ? new CopyHistory(new CopyLineage(now.poolMillis() - salt, 0), now.nanos(), List.of())
                 : successor(forks ? salt : 0);
         endTaking(State.ACTIVE, NO_STATE);
         return true;
@@ -339,7 +339,7 @@ final class Slot {
      * copy is acquired again, because the other holder may have written to a database.
      */
     void meet(Item theirs, HandoffOutbox out) {
-        History other = theirs.history();
+        CopyHistory other = theirs.history();
         if (other.exists() && !history.replaces(other)) {
             release(out);
             merges = true;
@@ -397,7 +397,7 @@ final class Slot {
         if (why != null) {
             out.discarded(partition, released, why);
         }
-        history = History.NONE;
+        history = CopyHistory.NONE;
         released = NO_STATE;
         taker = null;
     }

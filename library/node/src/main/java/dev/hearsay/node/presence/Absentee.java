@@ -8,8 +8,8 @@ import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Versions;
-import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.wire.binary.BinaryReader;
@@ -58,7 +58,7 @@ record Absentee(String name, Address address, Evidence evidence, int seconds, in
 
     ClusterMember toMember() {
         return ApiConversion.toApi(
-                new Member(new Claim(name, 0, address, meta, Versions.SERF, MemberState.DEAD), false, 0));
+                new Member(new MemberClaim(name, 0, address, meta, Versions.SERF, MemberState.DEAD), false, 0));
     }
 
     static byte[] encode(List<Absentee> absentees) {

@@ -9,8 +9,8 @@ import dev.hearsay.api.message.RefusedException;
 import dev.hearsay.api.message.RequestException;
 import dev.hearsay.api.message.RequestTimeoutException;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.node.callback.HandlerReplies;
 import dev.hearsay.node.callback.Promises;
-import dev.hearsay.node.callback.Replies;
 import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Link;
 import dev.hearsay.node.link.LinkCount;
@@ -297,7 +297,7 @@ final class OutgoingCalls {
                 // An application's codec must not run on the loop.
                 promises.run(() -> {
                     try {
-                        result.complete(Replies.decode(decoder, body));
+                        result.complete(HandlerReplies.decode(decoder, body));
                     } catch (RuntimeException | Error e) {
                         fail(e);
                     }

@@ -4,8 +4,8 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.StreamFailure;
 import dev.hearsay.core.StreamMessage;
-import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.wire.Trailer;
 import java.util.HashMap;
 import java.util.List;
@@ -96,7 +96,7 @@ public final class PendingJoins {
         if (waiting == null || !(reply instanceof StreamMessage.PushPull state)) {
             return;
         }
-        for (Claim claim : state.claims()) {
+        for (MemberClaim claim : state.claims()) {
             if (claim.node().equals(self.name())
                     && claim.state().live()
                     && !claim.address().equals(self.address())
@@ -141,7 +141,7 @@ public final class PendingJoins {
                 : text;
     }
 
-    private static boolean isDisplaced(Claim holder, List<Claim> claims) {
+    private static boolean isDisplaced(MemberClaim holder, List<MemberClaim> claims) {
         return claims.stream()
                 .anyMatch(claim -> claim.state().live()
                         && claim.address().equals(holder.address())

@@ -1,7 +1,7 @@
 package dev.hearsay.node.serf;
 
 import dev.hearsay.core.Bytes;
-import dev.hearsay.core.Delegate;
+import dev.hearsay.core.NodeDelegate;
 import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.state.StateConfig;
@@ -10,7 +10,7 @@ import dev.hearsay.wire.QueryFilters;
 import java.util.List;
 
 /** Gives the core Serf's settings, and matches the filters of queries. On the loop. */
-public final class SerfDelegate implements Delegate {
+public final class SerfDelegate implements NodeDelegate {
     private final SerfConfig config;
     private final StateConfig state;
     private final QueryFilters filters = new QueryFilters();

@@ -19,8 +19,8 @@ import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.presence.Presence;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.NodeLoop;
-import dev.hearsay.node.shutdown.Evidence.Data;
-import dev.hearsay.node.shutdown.Evidence.Offer;
+import dev.hearsay.node.shutdown.StopEvidence.Data;
+import dev.hearsay.node.shutdown.StopEvidence.Offer;
 import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.wire.Capability;
 import java.util.EnumSet;
@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gathers the {@link Evidence} for the handoff of shared state, and does what {@link Succession} decides. The core's
- * {@link StateHandoff} chooses the successor. On the loop.
+ * Gathers the {@link StopEvidence} for the handoff of shared state, and does what {@link Succession} decides. The
+ * core's {@link StateHandoff} chooses the successor. On the loop.
  */
 final class StateHandoffStep {
     /** How long the seeds may take: enough for two lost attempts to connect. */
@@ -124,7 +124,7 @@ final class StateHandoffStep {
         presence.unlistedAbsentees().forEach(name -> presence.dial(name, pause));
     }
 
-    Evidence evidence() {
+    StopEvidence evidence() {
         boolean lostElsewhere = sequence.lost(Loss.PARTITION_STATES) > 0 || sequence.lost(Loss.MESSAGES) > 0;
         Data data = data();
         NodeArrival arrival = context.feature(NodeArrival.class);
@@ -133,15 +133,15 @@ final class StateHandoffStep {
                 ? arrival.joins().awaitsFirstReply()
                 : !context.lifecycle().hasArrived() && context.joining();
         boolean absent = !presence.absentees().isEmpty();
-        return new Evidence(
-                new Evidence.Own(intent.restarts || intent.restartSeconds > 0, data, lostElsewhere),
-                new Evidence.Search(
+        return new StopEvidence(
+                new StopEvidence.Own(intent.restarts || intent.restartSeconds > 0, data, lostElsewhere),
+                new StopEvidence.Search(
                         core.isTransferring() ? Offer.TRANSFERRING : offer,
                         loop.nanoTime() - since,
                         joining,
                         seedsAsked != null && seedsAsked.isDone(),
                         offer == Offer.ENDED && core.hasNewCandidate()),
-                new Evidence.Others(
+                new StopEvidence.Others(
                         statesOfOthers(),
                         absent,
                         absent && othersHaveEverything(),

@@ -1,12 +1,12 @@
 package dev.hearsay.node.shutdown;
 
-import dev.hearsay.node.shutdown.Evidence.Data;
-import dev.hearsay.node.shutdown.Evidence.Offer;
-import dev.hearsay.node.shutdown.Evidence.Own;
-import dev.hearsay.node.shutdown.Evidence.Search;
+import dev.hearsay.node.shutdown.StopEvidence.Data;
+import dev.hearsay.node.shutdown.StopEvidence.Offer;
+import dev.hearsay.node.shutdown.StopEvidence.Own;
+import dev.hearsay.node.shutdown.StopEvidence.Search;
 
 /**
- * What a stopping member does next about its data, as a pure function of the {@link Evidence}.
+ * What a stopping member does next about its data, as a pure function of the {@link StopEvidence}.
  *
  * <p>Another member counts as stopped only on evidence: that member has said so, or its process has ended. A silent
  * member may be hung or cut off, so if that member may lack something, the handoff waits for it until the deadline, and
@@ -37,11 +37,11 @@ enum Succession {
     /** How long others have to say that they are stopping too. */
     static final long NOTICE_NANOS = 1_000_000_000;
 
-    private static boolean hasNothingToLose(Evidence known) {
+    private static boolean hasNothingToLose(StopEvidence known) {
         return known.own().data() == Data.NONE && !known.own().lostElsewhere();
     }
 
-    static Succession of(Evidence known) {
+    static Succession of(StopEvidence known) {
         Search search = known.search();
         boolean hasData = known.own().data() != Data.NONE;
         return switch (search.offer()) {
@@ -54,7 +54,7 @@ enum Succession {
         };
     }
 
-    private static Succession afterFailedOffer(Evidence known) {
+    private static Succession afterFailedOffer(StopEvidence known) {
         if (known.search().newCandidate()) {
             return OFFER;
         }
@@ -64,7 +64,7 @@ enum Succession {
         return awaitsAbsentee || !known.search().seedsAsked() ? SEARCH : conclude(known);
     }
 
-    private static Succession conclude(Evidence known) {
+    private static Succession conclude(StopEvidence known) {
         return hasNothingToLose(known)
                         || othersHaveStopped(known)
                         || known.search().nanos() >= NOTICE_NANOS
@@ -73,7 +73,7 @@ enum Succession {
     }
 
     /** Returns the outcome if the member stops at this moment: {@link #DONE}, {@link #LAST_MEMBER} or {@link #LOST}. */
-    static Succession atEnd(Evidence known) {
+    static Succession atEnd(StopEvidence known) {
         if (othersHaveStopped(known) && !known.others().missed()) {
             return LAST_MEMBER;
         }
@@ -84,13 +84,13 @@ enum Succession {
     }
 
     /** Values of others count after a failed offer, because the members that confirmed those values may be gone. */
-    static boolean leavesStateBehind(Evidence known) {
+    static boolean leavesStateBehind(StopEvidence known) {
         Data data = known.own().data();
         return data == Data.UNCONFIRMED_WRITES
                 || (data == Data.VALUES && known.search().offer() != Offer.NOT_MADE);
     }
 
-    private static boolean othersHaveStopped(Evidence known) {
+    private static boolean othersHaveStopped(StopEvidence known) {
         Own own = known.own();
         return known.others().states().stream().allMatch(state -> switch (state) {
             case RUNNING, SILENT -> false;

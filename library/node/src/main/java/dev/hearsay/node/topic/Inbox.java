@@ -6,7 +6,7 @@ import dev.hearsay.api.topic.TopicMessage;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.runtime.BufferPool;
-import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.EnumCounters;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -30,7 +30,7 @@ public final class Inbox {
     }
 
     private final TopicListener<byte[]> listener;
-    private final Counters<TopicCount> counters;
+    private final EnumCounters<TopicCount> counters;
     private final long maxBytes;
     private final BufferPool.Account backlog;
     private final ListenerQueue<String> calls;
@@ -45,7 +45,7 @@ public final class Inbox {
     Inbox(
             TopicListener<byte[]> listener,
             Callbacks callbacks,
-            Counters<TopicCount> counters,
+            EnumCounters<TopicCount> counters,
             long maxBytes,
             BufferPool.Account backlog) {
         this.backlog = backlog;

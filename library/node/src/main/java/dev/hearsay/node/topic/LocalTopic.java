@@ -52,7 +52,7 @@ final class LocalTopic {
     private final TopicTable table;
     private final String name;
     private final ZoneOverlay overlay;
-    private final Confirmations confirmations;
+    private final UnconfirmedMessages confirmations;
     private final Map<String, Bytes> subscribers = new LinkedHashMap<>();
     private final NavigableMap<StreamId, BroadcastTree> trees = new TreeMap<>();
     private final List<Follower> followers = new ArrayList<>();
@@ -84,7 +84,7 @@ final class LocalTopic {
         this.table = table;
         this.name = name;
         this.overlay = new ZoneOverlay(name, context.directory().self());
-        this.confirmations = new Confirmations(context, name, timeout);
+        this.confirmations = new UnconfirmedMessages(context, name, timeout);
     }
 
     String name() {

@@ -2,7 +2,7 @@ package dev.hearsay.node.topic;
 
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.topic.Topic;
-import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.EnumCounters;
 import dev.hearsay.node.runtime.HeapBudget;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +32,7 @@ final class Retention {
         CONFIRMATION
     }
 
-    private final Counters<TopicCount> counters;
+    private final EnumCounters<TopicCount> counters;
     private final HeapBudget budget;
     private final long maxBytes;
     private final long heapShare;
@@ -40,7 +40,8 @@ final class Retention {
     private final LongSupplier unconfirmedBytes;
     private long appended;
 
-    Retention(Counters<TopicCount> counters, MessageConfig config, HeapBudget budget, LongSupplier unconfirmedBytes) {
+    Retention(
+            EnumCounters<TopicCount> counters, MessageConfig config, HeapBudget budget, LongSupplier unconfirmedBytes) {
         this.counters = counters;
         this.budget = budget;
         this.maxBytes = maxBytes(config);

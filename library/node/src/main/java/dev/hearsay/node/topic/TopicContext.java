@@ -1,6 +1,6 @@
 package dev.hearsay.node.topic;
 
-import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.EnumCounters;
 import dev.hearsay.node.runtime.NodeLoop;
 
 /** What the parts of one node's topics share. */
@@ -10,7 +10,7 @@ record TopicContext(
         Publishers publishers,
         FrameScheduler scheduler,
         PublishLimit publishLimit,
-        Counters<TopicCount> counters,
+        EnumCounters<TopicCount> counters,
         Retention retention) {
     long now() {
         return loop.nanoTime();

@@ -15,7 +15,7 @@ import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Link;
 import dev.hearsay.node.link.Links;
 import dev.hearsay.node.runtime.BufferPool;
-import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.EnumCounters;
 import dev.hearsay.node.runtime.HeapBudget;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ public final class Topics implements Links.Receiver {
 
     /** Starts nothing. Any thread. */
     public Topics(NodeLoop loop, Links links, Directory directory, MessageConfig config, PublishWindow window) {
-        Counters<TopicCount> counters = new Counters<>("hearsay.topic_", TopicCount.class);
+        EnumCounters<TopicCount> counters = new EnumCounters<>("hearsay.topic_", TopicCount.class);
         this.context = new TopicContext(
                 loop,
                 directory,

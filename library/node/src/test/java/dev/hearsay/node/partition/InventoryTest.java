@@ -18,7 +18,7 @@ class InventoryTest {
     private static final InventoryCodec CODEC = new InventoryCodec(0);
     private static final String HEAD =
             "00010000 fffffffffffffffe 00000001 ffff 0000000000000003 0000000000000004 03 00000001 0002 c3a9";
-    private static final Inventory SAMPLE = sample(List.of(new Lineage(5, 6)), 9);
+    private static final Inventory SAMPLE = sample(List.of(new CopyLineage(5, 6)), 9);
 
     private static final Inventory LATEST = sample(List.of(), 9)
             .withAllowance(256)
@@ -26,8 +26,8 @@ class InventoryTest {
             .withDigest(new MemberDigest(List.of(7, -1)));
 
     /** Its state is 7 ms old. */
-    private static Inventory sample(List<Lineage> settled, long unmoved) {
-        History history = new History(new Lineage(3, 4), -7_000_000, settled);
+    private static Inventory sample(List<CopyLineage> settled, long unmoved) {
+        CopyHistory history = new CopyHistory(new CopyLineage(3, 4), -7_000_000, settled);
         return new Inventory(
                 65_536,
                 -2,

@@ -7,8 +7,8 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Versions;
-import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.node.presence.Absence.State;
 import dev.hearsay.wire.Capability;
@@ -143,7 +143,7 @@ class AbsencesTest {
     }
 
     private static Member member(String name, MemberState state, Bytes meta) {
-        return new Member(new Claim(name, 1, address(name), meta, Versions.SERF, state), false, 0);
+        return new Member(new MemberClaim(name, 1, address(name), meta, Versions.SERF, state), false, 0);
     }
 
     private static List<String> letters(String word) {

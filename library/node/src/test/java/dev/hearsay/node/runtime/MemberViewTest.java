@@ -7,8 +7,8 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Versions;
-import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +47,6 @@ class MemberViewTest {
     private static Member member(String name, long incarnation) {
         Address address = Address.ipv4(10, 0, 0, 1, 7946);
         return new Member(
-                new Claim(name, incarnation, address, Bytes.EMPTY, Versions.SERF, MemberState.ALIVE), false, 0);
+                new MemberClaim(name, incarnation, address, Bytes.EMPTY, Versions.SERF, MemberState.ALIVE), false, 0);
     }
 }

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.node.presence.Presence;
-import dev.hearsay.node.shutdown.Evidence.Data;
-import dev.hearsay.node.shutdown.Evidence.Offer;
+import dev.hearsay.node.shutdown.StopEvidence.Data;
+import dev.hearsay.node.shutdown.StopEvidence.Offer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -77,19 +77,19 @@ class SuccessionTest {
         assertEquals(outcome, Succession.atEnd(evidence(data, offer, 0, others, facts)));
     }
 
-    private static Evidence evidence(Data data, Offer offer, long millis, String others, String words) {
+    private static StopEvidence evidence(Data data, Offer offer, long millis, String others, String words) {
         List<String> facts = new ArrayList<>(List.of(words.split(" ")));
         Set<Presence> states =
                 Stream.of(others.split(" ")).map(Presence::valueOf).collect(Collectors.toSet());
-        Evidence evidence = new Evidence(
-                new Evidence.Own(facts.remove("restarts"), data, facts.remove("lostElsewhere")),
-                new Evidence.Search(
+        StopEvidence evidence = new StopEvidence(
+                new StopEvidence.Own(facts.remove("restarts"), data, facts.remove("lostElsewhere")),
+                new StopEvidence.Search(
                         offer,
                         millis * 1_000_000,
                         facts.remove("joining"),
                         facts.remove("seedsAsked"),
                         facts.remove("newCandidate")),
-                new Evidence.Others(
+                new StopEvidence.Others(
                         states,
                         facts.remove("absent"),
                         facts.remove("current"),

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.api.message.MessageConfig;
-import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.EnumCounters;
 import dev.hearsay.node.runtime.HeapBudget;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.lang.reflect.Proxy;
@@ -26,7 +26,7 @@ class EdgeTest {
     private static TopicContext frozenContext() {
         NodeLoop loop = (NodeLoop) Proxy.newProxyInstance(
                 NodeLoop.class.getClassLoader(), new Class<?>[] {NodeLoop.class}, (proxy, method, args) -> 0L);
-        Counters<TopicCount> counters = new Counters<>("", TopicCount.class);
+        EnumCounters<TopicCount> counters = new EnumCounters<>("", TopicCount.class);
         return new TopicContext(
                 loop,
                 null,

@@ -7,7 +7,7 @@ import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.runtime.BufferPool;
-import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.EnumCounters;
 import dev.hearsay.node.runtime.HeapBudget;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ class InboxTest implements TopicListener<byte[]> {
     private final Inbox inbox = new Inbox(
             this,
             Callbacks.on(tasks::add),
-            new Counters<>("", TopicCount.class),
+            new EnumCounters<>("", TopicCount.class),
             THREE.weight(),
             BufferPool.ofListeners(new HeapBudget(0), Long.MAX_VALUE).open());
 

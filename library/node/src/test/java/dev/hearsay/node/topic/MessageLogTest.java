@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.message.MessageConfig;
-import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.EnumCounters;
 import dev.hearsay.node.runtime.HeapBudget;
 import dev.hearsay.seeds.OneSeed;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ class MessageLogTest implements OneSeed {
     private static final Batch THREE = Batch.of(List.of(new byte[] {1}, new byte[] {2}, new byte[] {3}));
 
     private final MessageLog log = new MessageLog(new Retention(
-            new Counters<>("", TopicCount.class), MessageConfig.DEFAULTS, new HeapBudget(Long.MAX_VALUE), () -> 0));
+            new EnumCounters<>("", TopicCount.class), MessageConfig.DEFAULTS, new HeapBudget(Long.MAX_VALUE), () -> 0));
 
     @Test
     void onlyTheUnknownEndOfABatchContinuesTheLog() {

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.topic.Topic;
-import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.EnumCounters;
 import dev.hearsay.node.runtime.HeapBudget;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RetentionTest {
     private static final Batch LARGEST = Batch.of(new byte[Topic.MAX_BYTES]);
 
-    private final Counters<TopicCount> counters = new Counters<>("", TopicCount.class);
+    private final EnumCounters<TopicCount> counters = new EnumCounters<>("", TopicCount.class);
 
     @ParameterizedTest
     @CsvSource({"256, 4, 1", "256, 128, 15", "256, 512, 62", "256, 8192, 62", "128, 128, 31", "16, 128, 3"})

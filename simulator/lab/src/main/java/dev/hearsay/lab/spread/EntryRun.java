@@ -11,7 +11,7 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.core.StreamFailure;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Timer;
-import dev.hearsay.core.membership.Admission;
+import dev.hearsay.core.membership.AdmissionCheck;
 import dev.hearsay.core.membership.NodeContext;
 import dev.hearsay.core.membership.SummedTable;
 import dev.hearsay.core.state.SharedState;
@@ -82,7 +82,7 @@ public final class EntryRun extends SpreadRun {
                 members,
                 sizes,
                 (member, ability) -> true,
-                Admission.ANYBODY,
+                AdmissionCheck.ANYBODY,
                 health,
                 counters,
                 new Prng(Prng.mix(seed + 3)));

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
-import dev.hearsay.core.Delegate;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Message;
+import dev.hearsay.core.NodeDelegate;
 import dev.hearsay.core.membership.Peers;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateConfig.Mode;
@@ -33,7 +33,7 @@ class SameAsWholeNodesTest {
             new Network(Latency.uniform(Duration.ofMillis(5), Duration.ofMillis(15)), 0.1, 0);
 
     /** Serf, and shared state. */
-    private record Sharing(StateConfig stateConfig) implements Delegate {
+    private record Sharing(StateConfig stateConfig) implements NodeDelegate {
         @Override
         public boolean serf() {
             return true;

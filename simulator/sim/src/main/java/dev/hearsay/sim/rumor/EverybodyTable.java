@@ -3,8 +3,8 @@ package dev.hearsay.sim.rumor;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Versions;
-import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.MemberTable;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +60,8 @@ public final class EverybodyTable implements MemberTable {
 
     @Override
     public Member at(int index) {
-        Claim claim = new Claim(name(index), 1, address(index), Bytes.EMPTY, Versions.SERF, MemberState.ALIVE);
+        MemberClaim claim =
+                new MemberClaim(name(index), 1, address(index), Bytes.EMPTY, Versions.SERF, MemberState.ALIVE);
         return new Member(claim, false, 0);
     }
 

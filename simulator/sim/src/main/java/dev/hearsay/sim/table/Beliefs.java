@@ -1,8 +1,8 @@
 package dev.hearsay.sim.table;
 
 import dev.hearsay.core.Address;
-import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.SummedTable;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -40,7 +40,7 @@ public final class Beliefs {
     private int[] latest = new int[FIRST_CAPACITY];
 
     /** Includes the address's width: addresses of different widths may be equal, but a node passes on what it heard. */
-    private record Belief(Claim claim, boolean leaving, boolean damped, int width) {
+    private record Belief(MemberClaim claim, boolean leaving, boolean damped, int width) {
         Belief(Member member) {
             this(
                     member.claim(),

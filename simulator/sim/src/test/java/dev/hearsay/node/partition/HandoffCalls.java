@@ -36,7 +36,7 @@ public final class HandoffCalls {
         return new InventoryCodec(0)
                 .decode(inventory).items().stream()
                         .map(item -> "p" + item.partition()
-                                + (item.lineage().equals(Lineage.NONE)
+                                + (item.lineage().equals(CopyLineage.NONE)
                                         ? " none"
                                         : " v" + item.lineage().handoffs())
                                 + (item.active() ? " active" : "")

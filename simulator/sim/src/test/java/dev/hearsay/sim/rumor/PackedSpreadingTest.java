@@ -17,9 +17,9 @@ import dev.hearsay.core.Versions;
 import dev.hearsay.core.dissemination.Dissemination;
 import dev.hearsay.core.dissemination.Forwarding;
 import dev.hearsay.core.dissemination.Gossip;
-import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.DenseMemberTable;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.MemberTable;
 import dev.hearsay.wire.MemberlistSizes;
@@ -93,7 +93,7 @@ class PackedSpreadingTest {
         for (int i = 0; i < MEMBERS; i++) {
             Address address = Address.ipv4(10, 0, 0, i, 7946);
             table.put(new Member(
-                    new Claim("m" + i, 1, address, Bytes.EMPTY, Versions.SERF, MemberState.ALIVE), false, 0));
+                    new MemberClaim("m" + i, 1, address, Bytes.EMPTY, Versions.SERF, MemberState.ALIVE), false, 0));
         }
         PackedSpreading packed = new PackedSpreading(CONFIG, table, SIZES, new Counters(), RUMOR);
         int[] states = new int[NODES * PackedSpreading.STATE_INTS];

@@ -10,9 +10,9 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.Versions;
-import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.DenseMemberTable;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.MemberTable;
 import dev.hearsay.sim.Agreement;
@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SharedTableTest {
     private static Member member(int number, int incarnation, MemberState state, boolean leaving, long since) {
         Address address = Address.ipv4(10, 0, 0, number + 30 * incarnation, 7946);
-        Claim claim = new Claim("m" + number, incarnation, address, Bytes.EMPTY, Versions.SERF, state);
+        MemberClaim claim = new MemberClaim("m" + number, incarnation, address, Bytes.EMPTY, Versions.SERF, state);
         return new Member(claim, leaving, since);
     }
 
@@ -102,7 +102,7 @@ class SharedTableTest {
         Address narrow = Address.ipv4(10, 0, 0, 1, 7946);
         byte[] mapped = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1, 10, 0, 0, 1};
         for (Address address : new Address[] {narrow, Address.of(mapped, 7946)}) {
-            Claim claim = new Claim("m", 1, address, Bytes.EMPTY, Versions.SERF, MemberState.ALIVE);
+            MemberClaim claim = new MemberClaim("m", 1, address, Bytes.EMPTY, Versions.SERF, MemberState.ALIVE);
             SharedTable table = new SharedTable(beliefs);
             table.put(new Member(claim, false, 0));
             assertEquals(address.ipLength(), table.at(0).address().ipLength());

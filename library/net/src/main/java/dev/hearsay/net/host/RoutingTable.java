@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells from which of its addresses this machine would send. */
 @FunctionalInterface
-public interface Routes {
+public interface RoutingTable {
     /** The kernel's routing table. A connected UDP socket tells what it says, and sends nothing. */
-    Routes OF_KERNEL = Routes::ask;
+    RoutingTable OF_KERNEL = RoutingTable::ask;
 
     /** Returns the source address of packets to the target, or null if there is no route. */
     @Nullable InetAddress source(InetAddress target);

@@ -9,13 +9,13 @@ import java.util.concurrent.atomic.AtomicLongArray;
  *
  * @param <C> names the figures
  */
-public final class Counters<C extends Enum<C>> {
+public final class EnumCounters<C extends Enum<C>> {
     private final String prefix;
     private final C[] counts;
     private final AtomicLongArray values;
 
     /** A figure's name is the prefix and its constant in lower case. */
-    public Counters(String prefix, Class<C> type) {
+    public EnumCounters(String prefix, Class<C> type) {
         this.prefix = prefix;
         this.counts = type.getEnumConstants();
         this.values = new AtomicLongArray(counts.length);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A subscriber that starts or returns confirms nothing until it has caught up, and the history alone can be several
  * MiB for each session. The timeout therefore starts anew with each earlier message that this node sends to it.
  */
-final class Confirmations {
+final class UnconfirmedMessages {
     /** The most extra time of a message while this member joins or a subscriber catches up. A silent seed takes 10 s. */
     private static final long EXTRA_NANOS = Duration.ofSeconds(30).toNanos();
 
@@ -30,7 +30,7 @@ final class Confirmations {
     private @Nullable Runnable cancelTimer;
     private long postponedUntil;
 
-    Confirmations(TopicContext context, String topic, Duration timeout) {
+    UnconfirmedMessages(TopicContext context, String topic, Duration timeout) {
         this.loop = context.loop();
         this.directory = context.directory();
         this.publishLimit = context.publishLimit();

@@ -1,8 +1,8 @@
 package dev.hearsay.node.partition;
 
-import static dev.hearsay.node.partition.Call.Kind.LOAD;
-import static dev.hearsay.node.partition.Call.Kind.RELEASE;
-import static dev.hearsay.node.partition.Call.Kind.REQUEST;
+import static dev.hearsay.node.partition.PartitionCall.Kind.LOAD;
+import static dev.hearsay.node.partition.PartitionCall.Kind.RELEASE;
+import static dev.hearsay.node.partition.PartitionCall.Kind.REQUEST;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class CallQueueTest implements OneSeed {
+class PartitionCallQueueTest implements OneSeed {
     private static final int MAX_LOADS = 2;
 
-    private final CallQueue queue = new CallQueue(MAX_LOADS);
-    private final List<Call> waiting = new ArrayList<>();
+    private final PartitionCallQueue queue = new PartitionCallQueue(MAX_LOADS);
+    private final List<PartitionCall> waiting = new ArrayList<>();
 
-    private void add(Call.Kind kind, int... partitions) {
+    private void add(PartitionCall.Kind kind, int... partitions) {
         for (int partition : partitions) {
-            Call call = new Call(kind, partition, () -> {}, () -> {});
+            PartitionCall call = new PartitionCall(kind, partition, () -> {}, () -> {});
             waiting.add(call);
             queue.add(call);
         }
@@ -31,7 +31,7 @@ class CallQueueTest implements OneSeed {
     /** Runs the calls on one thread, and returns their partitions. A move takes twice as long as a request. */
     private List<Integer> runAll() {
         List<Integer> order = new ArrayList<>();
-        for (Call call = queue.poll(); call != null; call = queue.poll()) {
+        for (PartitionCall call = queue.poll(); call != null; call = queue.poll()) {
             order.add(call.partition());
             queue.finish(call, call.kind() == REQUEST ? 1 : 2);
         }
@@ -72,7 +72,7 @@ class CallQueueTest implements OneSeed {
     @Test
     void callsOfAPartitionRunOnceInOrderAndLoadsStayBounded() {
         Random random = new Random(seed());
-        List<Call> running = new ArrayList<>();
+        List<PartitionCall> running = new ArrayList<>();
         for (int step = 0; step < 20_000; step++) {
             int partition = random.nextInt(8);
             int action = random.nextInt(10);
@@ -82,9 +82,9 @@ class CallQueueTest implements OneSeed {
                 assertEquals(of(waiting, partition), queue.withdraw(partition));
                 waiting.removeAll(of(waiting, partition));
             } else if (action < 5) {
-                add(Call.Kind.values()[random.nextInt(3)], partition);
+                add(PartitionCall.Kind.values()[random.nextInt(3)], partition);
             } else if (action < 8 && queue.startable() > 0) {
-                Call call = requireNonNull(queue.poll());
+                PartitionCall call = requireNonNull(queue.poll());
                 assertSame(of(waiting, call.partition()).get(0), call);
                 assertEquals(List.of(), of(running, call.partition()));
                 waiting.remove(call);
@@ -98,7 +98,7 @@ class CallQueueTest implements OneSeed {
         assertEquals(waiting.size(), runAll().size());
     }
 
-    private static List<Call> of(List<Call> calls, int partition) {
+    private static List<PartitionCall> of(List<PartitionCall> calls, int partition) {
         return calls.stream().filter(call -> call.partition() == partition).toList();
     }
 }

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>During a leave, releases go ahead of everything: a late state is lost, while a request can run at the next holder.
  * </ul>
  */
-final class CallQueue {
-    private record Numbered(long number, Call call) {}
+final class PartitionCallQueue {
+    private record Numbered(long number, PartitionCall call) {}
 
     private static final class Lane {
         final Queue<Numbered> calls = new ArrayDeque<>();
@@ -53,7 +53,7 @@ final class CallQueue {
     /** How much longer moves have run than requests, since both began to wait. */
     private long movesAheadNanos;
 
-    CallQueue(int maxLoads) {
+    PartitionCallQueue(int maxLoads) {
         this.maxLoads = maxLoads;
     }
 
@@ -61,7 +61,7 @@ final class CallQueue {
         return new TreeSet<>(Comparator.comparingLong(lane -> lane.rank));
     }
 
-    synchronized void add(Call call) {
+    synchronized void add(PartitionCall call) {
         Lane lane = lanes.computeIfAbsent(call.partition(), partition -> new Lane());
         lane.calls.add(new Numbered(++lastNumber, call));
         if (lane.calls.size() > 1) {
@@ -82,12 +82,12 @@ final class CallQueue {
     }
 
     /** Removes and returns the partition's calls that have not started. */
-    synchronized List<Call> withdraw(int partition) {
+    synchronized List<PartitionCall> withdraw(int partition) {
         Lane lane = lanes.get(partition);
         if (lane == null) {
             return List.of();
         }
-        List<Call> withdrawn = lane.calls.stream().map(Numbered::call).toList();
+        List<PartitionCall> withdrawn = lane.calls.stream().map(Numbered::call).toList();
         lane.calls.clear();
         if (lane.group != null) {
             lane.group.remove(lane);
@@ -102,25 +102,25 @@ final class CallQueue {
     }
 
     /** Returns the next call, whose end must be reported to {@link #finish}; null if none may start. */
-    synchronized @Nullable Call poll() {
+    synchronized @Nullable PartitionCall poll() {
         Lane lane = nextGroup().pollFirst();
         if (lane == null) {
             return null;
         }
         lane.group = null;
         lane.running = true;
-        Call call = lane.calls.remove().call;
-        if (call.kind() == Call.Kind.LOAD) {
+        PartitionCall call = lane.calls.remove().call;
+        if (call.kind() == PartitionCall.Kind.LOAD) {
             runningLoads++;
         }
         return call;
     }
 
-    synchronized void finish(Call call, long tookNanos) {
-        if (call.kind() == Call.Kind.LOAD) {
+    synchronized void finish(PartitionCall call, long tookNanos) {
+        if (call.kind() == PartitionCall.Kind.LOAD) {
             runningLoads--;
         }
-        movesAheadNanos += call.kind() == Call.Kind.REQUEST ? -tookNanos : tookNanos;
+        movesAheadNanos += call.kind() == PartitionCall.Kind.REQUEST ? -tookNanos : tookNanos;
         Lane lane = requireNonNull(lanes.get(call.partition()));
         lane.running = false;
         regroup(call.partition(), lane);

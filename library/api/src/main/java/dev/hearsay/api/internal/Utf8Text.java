@@ -4,8 +4,8 @@ import dev.hearsay.core.Bytes;
 import java.util.Arrays;
 
 /** Text whose length counts in bytes of UTF-8. */
-public final class Utf8 {
-    private Utf8() {}
+public final class Utf8Text {
+    private Utf8Text() {}
 
     /** Returns the text if it has at most {@code maxBytes}; else its whole characters within {@code keptBytes}, and the ellipsis. */
     public static String cut(String text, int maxBytes, int keptBytes, String ellipsis) {

@@ -5,7 +5,7 @@ package dev.hearsay.node.partition;
  *
  * @param otherwise runs instead of the action if the call is withdrawn, or the executor is shut down
  */
-record Call(Kind kind, int partition, Runnable action, Runnable otherwise) {
+record PartitionCall(Kind kind, int partition, Runnable action, Runnable otherwise) {
     enum Kind {
         LOAD("onAcquire"),
         REQUEST("onRequest"),

@@ -8,9 +8,9 @@ import java.util.List;
  * The questions that the node asks the layer above it (memberlist's delegate). Notifications go out as {@link Event}s
  * instead. The methods are called during a turn, so they must be quick and must not call the node.
  */
-public interface Delegate {
+public interface NodeDelegate {
     /** Serf with its defaults. Only queries without filters match. */
-    Delegate SERF = new Delegate() {
+    NodeDelegate SERF = new NodeDelegate() {
         @Override
         public boolean serf() {
             return true;

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * counts if it announces itself again after it was found absent, or if it stays for longer than a dead one would. The
  * source's answer bounds them. On the loop.
  */
-final class SplitWatch {
+final class OutsiderWatch {
     /** A table drops a dead member's row within about seven minutes. */
     private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(10);
 

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** An owner's question to all peers about the partitions that nobody has offered to it. */
-final class Survey {
+final class PartitionSurvey {
     /** A verdict on a member that runs takes longer than this with every preset. */
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -35,7 +35,7 @@ final class Survey {
     private boolean repeated;
     private int unanswered;
 
-    Survey(List<Slot> wanted, long now) {
+    PartitionSurvey(List<Slot> wanted, long now) {
         began = now;
         for (Slot slot : wanted) {
             slot.ask();

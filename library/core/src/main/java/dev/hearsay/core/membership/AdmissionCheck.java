@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
  * Decides who may become a member, beyond the rules of the protocol. The methods are called during a turn, so they must
  * be quick and must not call the node.
  */
-public interface Admission {
+public interface AdmissionCheck {
     /** Admits any member from any address. */
-    Admission ANYBODY = new Admission() {};
+    AdmissionCheck ANYBODY = new AdmissionCheck() {};
 
     /**
      * Returns why this claim to be alive is refused, or null to accept it (memberlist {@code AliveDelegate}). Called
      * for new members and for known ones that come back or change, never for this node.
      */
-    default @Nullable String refuse(Claim claim) {
+    default @Nullable String refuse(MemberClaim claim) {
         return null;
     }
 
@@ -24,7 +24,7 @@ public interface Admission {
      * Returns why the member list of a join's other side is refused, or null to merge it (memberlist
      * {@code MergeDelegate}).
      */
-    default @Nullable String refuseMerge(List<Claim> claims) {
+    default @Nullable String refuseMerge(List<MemberClaim> claims) {
         return null;
     }
 

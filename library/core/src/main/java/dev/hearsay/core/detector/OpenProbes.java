@@ -8,7 +8,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The probes in flight, by the number of their ping. */
-final class Probes {
+final class OpenProbes {
     /**
      * Most probes out of turn in flight; further members wait for their turn. When hundreds die at once, each node
      * checks some of them and hears of the rest. A guess.
@@ -23,7 +23,7 @@ final class Probes {
     private final Counters counters;
     private int doubts;
 
-    Probes(Counters counters) {
+    OpenProbes(Counters counters) {
         this.counters = counters;
     }
 

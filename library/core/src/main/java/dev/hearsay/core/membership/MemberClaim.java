@@ -16,11 +16,12 @@ import org.jspecify.annotations.Nullable;
  * @param versions the protocol versions it speaks
  * @param state what the sender believes
  */
-public record Claim(String node, long incarnation, Address address, Bytes meta, Versions versions, MemberState state) {
+public record MemberClaim(
+        String node, long incarnation, Address address, Bytes meta, Versions versions, MemberState state) {
     // Written out, because linking a record's own methods costs a new JVM dozens of generated classes.
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Claim that
+        return other instanceof MemberClaim that
                 && node.equals(that.node)
                 && incarnation == that.incarnation
                 && address.equals(that.address)

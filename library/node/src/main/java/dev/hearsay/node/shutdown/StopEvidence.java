@@ -4,7 +4,7 @@ import dev.hearsay.node.presence.Presence;
 import java.util.Set;
 
 /** What a stopping member knows at one moment. {@link Succession} decides from nothing else. */
-record Evidence(Own own, Search search, Others others) {
+record StopEvidence(Own own, Search search, Others others) {
     /** @param lostElsewhere whether another step has lost partition states or messages */
     record Own(boolean restarts, Data data, boolean lostElsewhere) {}
 

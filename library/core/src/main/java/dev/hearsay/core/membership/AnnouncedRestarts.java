@@ -25,7 +25,7 @@ import java.util.Map;
  * <p>The new process removes the mark by announcing itself: its incarnation is higher, or it raises it on hearing of
  * its predecessor. It may have another address, because the old process has given up the name.
  */
-public final class Restarts {
+public final class AnnouncedRestarts {
     private final Peers peers;
 
     /** The deadline of each member that has announced a restart. */
@@ -33,7 +33,7 @@ public final class Restarts {
 
     private long count;
 
-    Restarts(Peers peers) {
+    AnnouncedRestarts(Peers peers) {
         this.peers = peers;
     }
 

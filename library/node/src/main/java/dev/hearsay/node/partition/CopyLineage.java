@@ -7,12 +7,12 @@ package dev.hearsay.node.partition;
  *     acquired the partition without state
  * @param handoffs how often the partition has been acquired since
  */
-record Lineage(long origin, long handoffs) {
+record CopyLineage(long origin, long handoffs) {
     /** Stands for no state, and loses against any. */
-    static final Lineage NONE = new Lineage(Long.MAX_VALUE, 0);
+    static final CopyLineage NONE = new CopyLineage(Long.MAX_VALUE, 0);
 
     /** Orders copies by age of origin, and then by handoffs. A copy beats all that it has replaced. */
-    boolean beats(Lineage other) {
+    boolean beats(CopyLineage other) {
         return origin != other.origin ? origin < other.origin : handoffs > other.handoffs;
     }
 }

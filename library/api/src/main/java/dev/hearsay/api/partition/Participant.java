@@ -9,7 +9,7 @@ import dev.hearsay.core.Prng;
  * @param zone its zone's number, from 0. Without zones, each member has a zone of its own
  * @param weight more than 0
  */
-record Candidate(String name, long seed, int zone, double weight) {
+record Participant(String name, long seed, int zone, double weight) {
     /** Returns a number from 0 to below 1 that depends only on the name and the value. */
     double draw(long value) {
         return (Prng.mix(seed ^ Prng.mix(~value)) >>> 32) * 0x1p-32;
