@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * How many hosts the seeds stand for, and how many of those have answered. A member that is a seed counts itself once. A
@@ -34,8 +33,10 @@ record SeedCount(
         boolean onLoopback) {
     /** @param refusalsCount whether a seed's closed ports count like answers */
     static SeedCount of(List<SeedOutcome> outcomes, Predicate<String> refusalsCount) {
-        Map<String, List<SeedOutcome>> addressesOf = outcomes.stream()
-                .collect(Collectors.groupingBy(each -> each.result().seed(), LinkedHashMap::new, Collectors.toList()));
+        Map<String, List<SeedOutcome>> addressesOf = new LinkedHashMap<>();
+        for (SeedOutcome each : outcomes) {
+            addressesOf.computeIfAbsent(each.result().seed(), _ -> new ArrayList<>()).add(each);
+        }
         // Names with several addresses come first, so that a seed which repeats one of them adds no host.
         List<List<SeedOutcome>> bySeed = addressesOf.values().stream()
                 .sorted(Comparator.comparingInt(addresses -> -addresses.size()))

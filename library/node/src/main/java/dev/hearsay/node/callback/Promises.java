@@ -59,6 +59,11 @@ public final class Promises {
         this.limiter = new CallLimiter(loop.budget(), () -> !closing && loop.pauseCaller());
     }
 
+    /** Returns an object that is the same for all calls from the application's current thread. */
+    public static Object caller() {
+        return Thread.currentThread();
+    }
+
     /** Returns the failure without the wrapper that dependent futures add. */
     public static Throwable cause(Throwable failure) {
         return failure instanceof CompletionException

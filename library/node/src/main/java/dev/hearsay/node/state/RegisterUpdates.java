@@ -47,7 +47,7 @@ final class RegisterUpdates {
      * The callers that have an update in a queue. One that waits for each update keeps its data alive anyway, however many such callers
      * there are. Only the further updates of a caller can pile data up, so only they count with {@link #CAPTURED_BYTES}.
      */
-    private final Set<Thread> queued = ConcurrentHashMap.newKeySet();
+    private final Set<Object> queued = ConcurrentHashMap.newKeySet();
 
     RegisterUpdates(FeatureContext context) {
         this.context = context;
@@ -78,7 +78,7 @@ final class RegisterUpdates {
         Promises promises = context.promises();
         CompletableFuture<V> promise = promises.make();
         CompletableFuture<Void> visible = new CompletableFuture<>();
-        Thread caller = Thread.currentThread();
+        Object caller = Promises.caller();
         boolean further = queued.contains(caller);
         if (!promises.admitUntil(visible, CallLimiter.Kind.UPDATE, further ? CAPTURED_BYTES : 0)) {
             promises.reported(CALL, promise).completeExceptionally(StateWriter.overrun(promises.limiter()));

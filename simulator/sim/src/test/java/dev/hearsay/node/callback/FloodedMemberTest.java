@@ -102,14 +102,14 @@ class FloodedMemberTest implements OneSeed {
         pool.run(ofSeconds(5));
 
         List<CompletableFuture<byte[]>> open = new ArrayList<>();
-        for (int i = 0; i < 10_000; i++) {
+        for (int i = 0; i < 20_000; i++) {
             byte[] payload = {1};
             open.add(
                     toEntities ? entities.request("k" + i, work, payload) : partitions.request("k" + i, work, payload));
         }
         open.removeIf(CompletableFuture::isCompletedExceptionally);
 
-        assertEquals(3840, open.size());
+        assertEquals(15_360, open.size());
         assertFalse(pool.await(flooded.shutdown(), ofSeconds(5)).lostData());
         open.forEach(CompletableFuture::join);
     }

@@ -12,7 +12,7 @@ import dev.hearsay.node.state.transfer.StateFetches.Mark;
 import dev.hearsay.node.state.transfer.StateFetches.Reply;
 import dev.hearsay.node.state.transfer.StateFetches.Request;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +37,7 @@ final class StateMarks {
     private final long[] included = new long[MAX_SUMS];
 
     /** The passes that this member serves. One that is dropped for its silence goes on with the state of that later time. */
-    private final Map<Asker, Pass> passes = new HashMap<>();
+    private final Map<Asker, Pass> passes = new LinkedHashMap<>();
 
     private int next;
     private long published;
