@@ -1,4 +1,4 @@
-# Alert rules for a Hearsay cluster that Prometheus scrapes as one job. docs/run/troubleshooting.md has the remedies.
+# Alert rules for a Hearsay cluster that Prometheus scrapes as one job. docs/run/runbooks.md has the remedies.
 groups:
   - name: hearsay-members
     rules:

@@ -1,4 +1,4 @@
-"""Checks docs/reference/guarantees.md against a history, and against nothing else.
+"""Checks docs/understand/guarantees.md against a history, and against nothing else.
 
 A history is a series of rounds: a fault, the recovery, and an audit that has every running process's view of one bank.
 A checker gets each event in its method on_TYPE, and judges safety there. What must hold eventually is in unsettled():

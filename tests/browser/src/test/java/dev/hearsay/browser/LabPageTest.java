@@ -101,7 +101,7 @@ class LabPageTest {
         browser.click("#play").says("#status", "suspect");
         String link = browser.address().substring(browser.address().indexOf('#'));
         assertTrue(link.contains("protocol=swim") && link.contains("n=20") && link.contains("seed=3"), link);
-        browser.open(server.page("docs/modules/lab.html"));
+        browser.open(server.page("docs/modules/simulator.html"));
         ready(link);
         browser.says("#actions", "crash");
     }

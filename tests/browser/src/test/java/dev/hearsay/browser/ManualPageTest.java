@@ -113,8 +113,8 @@ class ManualPageTest {
                 .matcher(new String(help.getInputStream().readAllBytes(), UTF_8))
                 .results()
                 .forEach(command -> {
-                    wanted.put("hearsay " + command.group(1), "run/agent.html#term-" + command.group(1));
-                    wanted.put(command.group(1), "run/agent.html#term-" + command.group(1));
+                    wanted.put("hearsay " + command.group(1), "run/install.html#term-" + command.group(1));
+                    wanted.put(command.group(1), "run/install.html#term-" + command.group(1));
                 });
         assertTrue(wanted.containsKey("hearsay doctor"));
         wanted.put("hearsay.leave-budget", "reference/settings.html#term-leave-budget");
@@ -197,7 +197,7 @@ class ManualPageTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"docs/build/spring.html", "docs/reference/settings.html", "docs/reference/configuration.html"})
+    @CsvSource({"docs/spring/starter.html", "docs/reference/settings.html", "docs/reference/configuration.html"})
     void aPhoneBreaksNamesOnlyAtTheirJoints(String page) {
         browser.size(360, 740).open(server.page(page)).fits();
         assertEquals(List.of(), browser.run("""

@@ -233,7 +233,7 @@ class StrangerTest {
                         .toList());
     }
 
-    /** The table of docs/reference/dependencies.md: the jars by name, and about how long they are. */
+    /** The table of docs/reference/platforms.md: the jars by name, and about how long they are. */
     @Test
     void an_application_gets_the_libraries_that_the_page_lists() throws Exception {
         Map<String, Long> bytes = new TreeMap<>();
@@ -244,7 +244,7 @@ class StrangerTest {
         }
         bytes.remove("slf4j-simple"); // The application's own choice.
         Set<String> listed = new TreeSet<>();
-        Matcher row = LIBRARIES.matcher(repository.read("docs/reference/dependencies.md"));
+        Matcher row = LIBRARIES.matcher(repository.read("docs/reference/platforms.md"));
         while (row.find()) {
             List<String> names = List.of(row.group(1).replace("`", "").split(", "));
             listed.addAll(names);
@@ -254,7 +254,7 @@ class StrangerTest {
             long said = Long.parseLong(row.group(2).replace(",", "")) * 1000;
             assertTrue(
                     Math.abs(found - said) <= said / 4,
-                    () -> names + " have " + found + " bytes, docs/reference/dependencies.md says " + said);
+                    () -> names + " have " + found + " bytes, docs/reference/platforms.md says " + said);
         }
         assertEquals(bytes.keySet(), listed);
     }

@@ -23,34 +23,34 @@ enum Exclusion {
 
     /** If DNS lists only newcomers, they are a majority of the seeds, and acquire all partitions. */
     DNS_HIDES_HOLDERS(
-            new Limit("docs/run/readiness.md#the-seeds-must-lead-to-the-cluster"),
+            new Limit("docs/run/starting.md#the-seeds-must-lead-to-the-cluster"),
             script -> dnsHidesCluster(script) && script.partitions() > 0),
 
     /** Those newcomers are also empty until the clusters meet. Waives only the checks that a ready replica has the data, and knows of a job's last run. */
     DNS_HIDES_DATA(
-            new Limit("docs/run/readiness.md#the-seeds-must-lead-to-the-cluster"),
+            new Limit("docs/run/starting.md#the-seeds-must-lead-to-the-cluster"),
             Effect.WAIVES_CHECK,
             Exclusion::dnsHidesCluster),
 
     /** An old member may stop only while another is ready, and the fault's victim does not count. */
-    VICTIM_IS_LAST_REPLICA(new Limit("docs/reference/guarantees.md#rolling-updates"), Exclusion::victimIsLastReplica),
+    VICTIM_IS_LAST_REPLICA(new Limit("docs/understand/guarantees.md#rolling-updates"), Exclusion::victimIsLastReplica),
 
     /** A member that is cut off or paused until its shutdown has run out of time cannot hand its data over. */
     ISOLATED_MEMBER_STOPS(
             new Limit("docs/run/lifecycle.md#when-a-shutdown-loses-data"), Exclusion::outageOutlastsShutdown),
 
     /** Without a third replica that relays, a cut link is a split. */
-    CUT_WITHOUT_RELAY(new Limit("docs/reference/guarantees.md#an-example"), Exclusion::cutHasNoRelay),
+    CUT_WITHOUT_RELAY(new Limit("docs/understand/guarantees.md#an-example"), Exclusion::cutHasNoRelay),
 
     /**
      * A holder that is silent for {@code failoverDelay} is replaced. Waives only the checks that a partition never has two holders,
      * and that its data in memory arrives.
      */
-    LONG_OUTAGE(new Limit("docs/reference/guarantees.md#sharding"), Effect.WAIVES_CHECK, Script::hasLongOutage),
+    LONG_OUTAGE(new Limit("docs/understand/guarantees.md#sharding"), Effect.WAIVES_CHECK, Script::hasLongOutage),
 
     /** A claim excludes only members that list each other. Waives only the check that a leader on claims begins alone. */
     CLAIM_ON_EACH_SIDE(
-            new Limit("docs/reference/guarantees.md#distributed-locks"),
+            new Limit("docs/understand/guarantees.md#distributed-locks"),
             Effect.WAIVES_CHECK,
             script -> script.hasFault(Kind.PAUSE, Kind.ISOLATE, Kind.FLAPPING) || dnsHidesCluster(script)),
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The recipe of docs/build/presence.md, with 10,000 users at one member and a watcher at another. */
+/** The recipe of docs/build/recipes.md, with 10,000 users at one member and a watcher at another. */
 @Tag("slow")
 @Tag("landing")
 class PresenceRecipeTest implements OneSeed {
