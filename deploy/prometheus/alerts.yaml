@@ -159,7 +159,7 @@ groups:
           summary: "{{ $labels.job }} has services whose instances are all critical: {{ $value }}"
           description: "`hearsay services` names them."
 
-      # A service without instances is not listed at all. docs/reference/metrics.md shows how to watch a service by name.
+      # A service without instances is not listed at all. docs/run/monitoring.md shows how to watch a service by name.
       - alert: HearsayServiceGone
         expr: max by (job) (hearsay_services) < max by (job) (max_over_time(hearsay_services[1h]))
         for: 5m

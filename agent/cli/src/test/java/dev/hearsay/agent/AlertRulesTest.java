@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The alert rules that docs/run/production.md recommends. */
+/** The alert rules that docs/run/monitoring.md recommends. */
 @Timeout(120)
 @Tag("slow")
 class AlertRulesTest {

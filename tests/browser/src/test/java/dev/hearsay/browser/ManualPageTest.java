@@ -75,8 +75,8 @@ class ManualPageTest {
         "O(log N), How Hearsay works",
         "maximum value size, Limits",
         "k8s, Kubernetes",
-        "back up, Backup and restore",
-        "address already in use, Troubleshooting"
+        "back up, Persistence and backups",
+        "address already in use, Runbooks"
     })
     void searchPutsTheRightPageFirst(String words, String page) {
         browser.size(1280, 900).open(server.page(GUIDE));

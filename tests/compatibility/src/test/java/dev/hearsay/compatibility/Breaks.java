@@ -14,7 +14,7 @@ final class Breaks {
     private static final Pattern LINE =
             Pattern.compile("(java|commands|settings|spring|http|figures|answers): (.+) => (.+)");
     private static final Pattern STEPS =
-            Pattern.compile("^### Before you upgrade\n(.*?)(?=^#|\\z)", Pattern.MULTILINE | Pattern.DOTALL);
+            Pattern.compile("^### Before you upgrade\n(.*?)(?=^#{1,3} |\\z)", Pattern.MULTILINE | Pattern.DOTALL);
 
     private record Break(String part, String difference, String step) {}
 

@@ -21,6 +21,8 @@ class BreaksTest {
 
             ### Before you upgrade
 
+            #### Everybody
+
             * **Set [`bind`](bind.html) on servers.** The default is loopback.
 
             ### Added
