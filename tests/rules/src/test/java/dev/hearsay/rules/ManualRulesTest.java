@@ -17,10 +17,8 @@ class ManualRulesTest {
     private static final List<TextFile> DOCUMENTS =
             FILES.stream().filter(file -> file.path().endsWith(".md")).toList();
     private static final Links LINKS = new Links(REPOSITORY.root(), DOCUMENTS);
-    private static final List<String> ABOUT_RELEASES =
-            List.of("docs/migrate/upgrading.md", "docs/migrate/upgrading.md");
-    private static final List<String> MEASUREMENTS =
-            List.of("docs/reference/performance.md", "docs/reference/performance.md");
+    private static final List<String> ABOUT_RELEASES = List.of("docs/migrate/upgrading.md");
+    private static final List<String> MEASUREMENTS = List.of("docs/reference/performance.md");
 
     @Test
     void linksLeadToFilesAndHeadingsThatExist() {
@@ -57,6 +55,16 @@ class ManualRulesTest {
     }
 
     @Test
+    void theManualUsesNoRetiredTerm() {
+        none(manual().flatMap(Wording::retiredTerms));
+    }
+
+    @Test
+    void noPageNeedsADesignNote() {
+        none(manual().flatMap(Wording::linksToDesignNotes));
+    }
+
+    @Test
     void theArchitectureLinksEveryDesignNote() {
         String architecture = REPOSITORY.read("ARCHITECTURE.md");
         none(DOCUMENTS.stream()
@@ -76,8 +84,7 @@ class ManualRulesTest {
 
     @Test
     void onlyThePagesOnUpgradesNameEarlierReleases() {
-        none(Stream.concat(under("docs/"), under("README.md"))
-                .filter(page -> !ABOUT_RELEASES.contains(page.path()))
+        none(manual().filter(page -> !ABOUT_RELEASES.contains(page.path()))
                 .flatMap(page -> page.lines().stream()
                         .filter(line -> Documents.namesRelease(withoutLabelsOfFigures(page, line)))
                         .map(line -> page.path() + " should leave this to docs/migrate/upgrading.md: " + line)));
@@ -126,6 +133,10 @@ class ManualRulesTest {
                 .filter(row -> row.get(0).contains(word))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    private static Stream<TextFile> manual() {
+        return Stream.concat(under("docs/"), under("README.md"));
     }
 
     private static Stream<TextFile> under(String path) {
