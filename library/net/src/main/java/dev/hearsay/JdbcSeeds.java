@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets members meet through the table {@code hearsay_seeds} in PostgreSQL, MariaDB or H2. The application creates it;
- * docs/run/starting.md has the statement. Each member needs its own instance, and encryption.
+ * docs/run/machines.md has the statement. Each member needs its own instance, and encryption.
  *
  * <p>In each round a member renews its row, commits, and then reads the newest rows. It borrows a connection only for
  * that. Times come from the database's clock.

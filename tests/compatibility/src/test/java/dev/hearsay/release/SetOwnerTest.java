@@ -67,7 +67,7 @@ class SetOwnerTest {
         "docs/get-started/quickstart-java.md, git clone https://github.com/Acme/gossip.git",
         "docs/get-started/quickstart-spring.md, central.sonatype.com/artifact/com.acme/hearsay",
         "docs/run/install.md, (https://github.com/Acme/gossip/releases)",
-        "docs/run/kubernetes.md, oci://ghcr.io/acme/charts/hearsay"
+        "docs/run/kubernetes-agents.md, oci://ghcr.io/acme/charts/hearsay"
     })
     void a_file_gets_the_new_names_and_keeps_the_java_packages(String path, String text) throws Exception {
         setOwner();
