@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
         customSynopsis = "hearsay lab [options]",
         description = {
             "",
-            "Shows how gossip works, in the browser: a tour of 100 seconds, and a lab in which you choose members, protocol, loss "
+            "Shows how gossip works, in the browser: a tour of two or three minutes, and a lab in which you choose members, protocol, loss "
                     + "and latency, kill some, draw a partition, and watch. The page runs Hearsay's own core in virtual time, and needs no cluster or network. The command runs until Ctrl-C.",
             "",
             "With -export, it writes the pages as a static site and exits.",
