@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class InFlight {
     /** The heap that an unfinished request takes besides its payload. Without it, small ones from many members would fill the heap. */
-    private static final int OVERHEAD_BYTES = 400;
+    static final int OVERHEAD_BYTES = 400;
 
     private final MessageConfig config;
     private final BufferPool pool;

@@ -10,6 +10,9 @@ import org.junit.jupiter.api.Test;
 class InFlightTest {
     private static final int MIB = 1 << 20;
 
+    /** Such a request takes one MiB of the heap. */
+    private static final int PAYLOAD = MIB - InFlight.OVERHEAD_BYTES;
+
     /** Guarantees 8 MiB to each direction, and lends 16 MiB. */
     private final HeapBudget smallHeap = new HeapBudget(160L * MIB);
 
@@ -17,19 +20,19 @@ class InFlightTest {
     void stalledMemberLeavesRoomForOthersInASmallHeap() {
         InFlight requests = new InFlight(MessageConfig.DEFAULTS, smallHeap);
 
-        assertEquals(6 + 16, fill(requests, "stalled", MIB));
-        assertEquals(2, fill(requests, "other", MIB));
+        assertEquals(6 + 16, fill(requests, "stalled", PAYLOAD));
+        assertEquals(2, fill(requests, "other", PAYLOAD));
     }
 
     @Test
     void theOtherDirectionKeepsItsShareAndBorrowsWhatIsGivenBack() {
         InFlight sent = new InFlight(MessageConfig.DEFAULTS, smallHeap);
         InFlight received = new InFlight(MessageConfig.DEFAULTS, smallHeap);
-        fill(sent, "a", MIB);
+        fill(sent, "a", PAYLOAD);
 
-        assertEquals(6, fill(received, "a", MIB));
-        sent.release("a", MIB);
-        assertEquals(1, fill(received, "a", MIB));
+        assertEquals(6, fill(received, "a", PAYLOAD));
+        sent.release("a", PAYLOAD);
+        assertEquals(1, fill(received, "a", PAYLOAD));
     }
 
     @Test
@@ -37,16 +40,16 @@ class InFlightTest {
         InFlight requests = new InFlight(MessageConfig.DEFAULTS, smallHeap);
         smallHeap.count(114L * MIB - 100);
 
-        assertEquals(10, fill(requests, "stalled", MIB));
+        assertEquals(10, fill(requests, "stalled", PAYLOAD));
         smallHeap.count(10L * MIB);
-        assertEquals(2, fill(requests, "other", MIB));
+        assertEquals(2, fill(requests, "other", PAYLOAD));
     }
 
     @Test
     void oneLargestRequestAtATimeFitsBesideTheOthers() {
         InFlight requests = new InFlight(MessageConfig.DEFAULTS, smallHeap);
 
-        assertEquals(6 + 16, fill(requests, "a", MIB));
+        assertEquals(6 + 16, fill(requests, "a", PAYLOAD));
         assertEquals(1, fill(requests, "a", Request.MAX_BYTES));
         requests.release("a", Request.MAX_BYTES);
         assertEquals(1, fill(requests, "b", Request.MAX_BYTES));

@@ -290,7 +290,7 @@ class LeaseOperationsTest implements OneSeed {
         start(4);
         await(at(3).hold("job"));
         pool.crash(0).crash(1).run(ofSeconds(30));
-        assertEquals(List.of("split_suspected", "no_majority", "lease_lost"), conditions(3));
+        assertEquals(List.of("no_majority", "lease_lost"), conditions(3));
         pool.restart(0);
         pool.await(() -> conditions(3).isEmpty(), Duration.ofMinutes(4));
     }

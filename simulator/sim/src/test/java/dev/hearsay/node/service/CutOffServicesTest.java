@@ -137,7 +137,7 @@ class CutOffServicesTest implements OneSeed {
     @Test
     void aForcedLeaveEndsTheDoubt() {
         start(3, seed(), 1);
-        pool.crash(1).crash(2).run(ofMinutes(1));
+        pool.powerOff(1).powerOff(2).run(ofMinutes(1));
         assertFalse(found().isEmpty());
         pool.await(pool.cluster(0).forceLeave("n1", false), ofSeconds(30));
         assertEquals(List.of(), found());
