@@ -70,7 +70,13 @@ public final class NodePresence implements Feature, UnlistedMembers {
         this.absentees = new Absentees(context, absences, margin);
         this.lists = new CompleteLists(absences);
         this.briefings = new Briefings(context, absentees, restarts);
-        this.doubts = new SplitWatch(loop, absences, absentees, margin, () -> doubtSubscribers.forEach(Runnable::run));
+        this.doubts = new SplitWatch(
+                loop,
+                absences,
+                absentees,
+                margin,
+                () -> doubtSubscribers.forEach(Runnable::run),
+                () -> dialDoubted(margin));
         onPossibleSplit(briefings::onPossibleSplit);
         joins.onCompleteList(this::onList);
     }
@@ -243,6 +249,26 @@ public final class NodePresence implements Feature, UnlistedMembers {
         }
     }
 
+    /**
+     * Dials each failed member in doubt once, because look-ups list its instances until this member has the evidence
+     * itself. A few dials are open at a time. A refusal lets the next begin, and silence does so after the patience.
+     */
+    private void dialDoubted(long patienceNanos) {
+        long open = dials.values().stream()
+                .filter(each -> !each.refused && loop.nanoTime() - each.lastAt < patienceNanos)
+                .count();
+        possibleSplit().members().stream()
+                .filter(name -> !stopping && !dials.containsKey(name) && hasFailedWithState(name))
+                .limit(Math.max(0, Briefings.FANOUT - open))
+                .toList()
+                .forEach(name -> dial(name, 0));
+    }
+
+    private boolean hasFailedWithState(String name) {
+        Member member = loop.member(name);
+        return member != null && member.claimed() == MemberState.DEAD && Absentees.isAbsent(member);
+    }
+
     private void dialRefusingAgain() {
         dials.keySet().stream()
                 .filter(name -> refuses(name) && of(name) != Presence.ENDED)
@@ -397,10 +423,8 @@ public final class NodePresence implements Feature, UnlistedMembers {
             firewalls = new Firewalls(context, absences, this::dialRefusingAgain);
         }
         // Nobody may need the evidence before the address has vanished with its pod.
-        boolean collects = member != null
-                && member.claimed() == MemberState.DEAD
-                && Absentees.isAbsent(member)
-                && briefings.isChosenFor(member, Briefings.FANOUT);
+        boolean collects =
+                member != null && hasFailedWithState(name) && briefings.isChosenFor(member, Briefings.FANOUT);
         if (silent && of(name) != Presence.ENDED && (firewalls.onSilent(name) || refuses(name) || collects)) {
             dial(name, 0);
         }

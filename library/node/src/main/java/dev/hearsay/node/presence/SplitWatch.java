@@ -16,17 +16,26 @@ final class SplitWatch {
     private final Absentees absentees;
     private final long marginNanos;
     private final Runnable onChange;
+    private final Runnable seekEvidence;
     private volatile PossibleSplit present = PossibleSplit.NONE;
     private @Nullable Runnable cancelReview;
     private boolean holds;
     private boolean nobodyAnswers;
 
-    SplitWatch(NodeLoop loop, Absences absences, Absentees absentees, long marginNanos, Runnable onChange) {
+    /** @param seekEvidence runs after each review that leaves a doubt, and so at least once in each margin */
+    SplitWatch(
+            NodeLoop loop,
+            Absences absences,
+            Absentees absentees,
+            long marginNanos,
+            Runnable onChange,
+            Runnable seekEvidence) {
         this.loop = loop;
         this.absences = absences;
         this.absentees = absentees;
         this.marginNanos = marginNanos;
         this.onChange = onChange;
+        this.seekEvidence = seekEvidence;
     }
 
     /** Any thread. */
@@ -63,6 +72,9 @@ final class SplitWatch {
             cancelReview.run();
         }
         cancelReview = loop.schedule(this::onMargin, marginNanos);
+        if (holds) {
+            loop.command(seekEvidence);
+        }
         // A member that is alone reports cut_off instead.
         if (holds && !alone) {
             loop.conditions()

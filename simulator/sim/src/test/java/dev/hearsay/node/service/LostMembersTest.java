@@ -69,6 +69,7 @@ class LostMembersTest implements OneSeed {
                         Arguments.of(2, 2, loss, Keeps.AGENT_AND_JAVA, "split_suspected"),
                         Arguments.of(2, 3, loss, Keeps.AGENT_AND_JAVA, "split_suspected"),
                         Arguments.of(5, 5, loss, Keeps.AGENT_AND_JAVA, "split_suspected"),
+                        Arguments.of(12, 12, loss, Keeps.AGENT_AND_JAVA, "split_suspected"),
                         Arguments.of(2, 10, loss, Keeps.AGENT_AND_JAVA, "split_suspected"),
                         Arguments.of(1, 4, loss, Keeps.AGENT_AND_JAVA, "cut_off")));
     }
@@ -109,13 +110,16 @@ class LostMembersTest implements OneSeed {
     }
 
     @ParameterizedTest(name = "{0} stay, {1} are killed")
-    @CsvSource({"1, 1", "1, 2", "2, 1", "3, 2", "2, 2", "2, 3", "5, 5", "2, 10", "1, 4"})
+    @CsvSource({"1, 1", "1, 2", "2, 1", "3, 2", "2, 2", "2, 3", "5, 5", "2, 10", "1, 4", "9, 9", "12, 12", "20, 20"})
     void killedInstancesAreNotListed(int staying, int lost) {
         start(staying, lost);
         lose(Loss.KILLED).run(ofMinutes(1));
-        assertEquals(List.of(), inJava("web"));
-        assertEquals(List.of(), atAgent("web", any -> true));
-        assertEquals(staying == 1 ? "cut_off" : "", conditions());
+        for (int node : near) {
+            caller = pool.cluster(node);
+            assertEquals(List.of(), inJava("web"));
+            assertEquals(List.of(), atAgent("web", any -> true));
+            assertEquals(staying == 1 ? "cut_off" : "", conditions());
+        }
     }
 
     @Test
