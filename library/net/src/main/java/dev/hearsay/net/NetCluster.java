@@ -299,6 +299,10 @@ public class NetCluster extends NodeCluster<NodeDriver> {
 
     @Override
     protected final CompletableFuture<Void> onStop() {
+        if (conditionList().has(ConditionKind.STORE_FAILING)) {
+            // A disk that hangs would keep close() waiting for the whole timeout of a shutdown that is over.
+            var _ = free.orTimeout(CLOSE_SECONDS, TimeUnit.SECONDS);
+        }
         NetCheckRunner runner = checks;
         return runner == null ? snapshot.close() : CompletableFuture.allOf(snapshot.close(), runner.close());
     }
