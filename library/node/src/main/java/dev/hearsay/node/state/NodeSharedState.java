@@ -73,6 +73,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     private final HeapBudget budget;
     private final StateConfig config;
     private final WritePace pace;
+    private final RoomShare share;
     private final PublishedEntries entries = new PublishedEntries();
     private final StateWatchers watchers;
     private final LiveFacts liveFacts;
@@ -137,6 +138,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
         this.liveFacts = new LiveFacts(context, this);
         this.unreadable = new UnreadableValues(context);
         this.pace = new WritePace(config.maxBacklogBytes());
+        this.share = new RoomShare(context.loop(), config, this::compareWithAny);
         this.stateLog = new StateLog(context.name(), config, context.loop().conditions());
         this.stored = new StoredEntries(store, stateLog);
         this.sync = new SyncProgress(context, then -> tickets().take(then));
@@ -213,6 +215,10 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
         }
     }
 
+    private void compareWithAny() {
+        context.loop().turn((node, now, out) -> core.compareWithAny(now, out));
+    }
+
     private AbsentReplicas absent() {
         if (absent == null) {
             absent = new AbsentReplicas(context, core);
@@ -262,6 +268,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
             watchers.onProgress(progress);
         } else if (event instanceof Event.StateSynced synced) {
             sync.onSynced();
+            share.onSynced();
             refused.onCaughtUp(core);
             stored.onSynced(synced.stamp(), core);
         } else if (event instanceof Event.StateCompared compared) {
@@ -298,6 +305,9 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
             stored.onChanged(change, core);
             if (storeWatch != null && after != null) {
                 storeWatch.onChanged(after.bytes());
+            }
+            if (after != null) {
+                share.onPut(change.before(), after, after.writer() == core.replica());
             }
             countDelay(change.before(), after);
         }
@@ -386,6 +396,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     public CompletableFuture<Void> stop() {
         // These writes have taken place, and must not fail with the node.
         pace.release(0);
+        share.release();
         watchers.stop();
         return store == null ? CompletableFuture.completedFuture(null) : store.close();
     }
@@ -651,7 +662,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
 
     public synchronized StateWriter writer() {
         if (writer == null) {
-            writer = new StateWriter(context, storeWatch, pace);
+            writer = new StateWriter(context, storeWatch, pace, share);
         }
         return writer;
     }

@@ -49,8 +49,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the application's writes to the core. Each completes when the store has it, the {@link WritePace} allows, and, if
- * this writer has a {@link Confirmer}, other members have confirmed it.
+ * Takes the application's writes to the core. Each completes when the store has it, the {@link WritePace} and the
+ * {@link RoomShare} allow, and, if this writer has a {@link Confirmer}, other members have confirmed it.
  */
 public final class StateWriter {
     /** A slice of many puts is one turn of the loop, and takes as much of the backlog as a long value. */
@@ -85,17 +85,19 @@ public final class StateWriter {
     private final StateConfig config;
     private final @Nullable StoreWatch store;
     private final WritePace pace;
+    private final RoomShare share;
     private final @Nullable Confirmer confirmer;
     private final AtomicLong unconfirmed;
 
     /** The bytes of all writes that wait for the store. */
     private final BufferPool.Account unsavedBytes;
 
-    StateWriter(FeatureContext context, @Nullable StoreWatch store, WritePace pace) {
+    StateWriter(FeatureContext context, @Nullable StoreWatch store, WritePace pace, RoomShare share) {
         this(
                 context,
                 store,
                 pace,
+                share,
                 null,
                 new AtomicLong(),
                 BufferPool.whole(context.loop().budget(), HeapBudget.Share.STORE));
@@ -105,6 +107,7 @@ public final class StateWriter {
             FeatureContext context,
             @Nullable StoreWatch store,
             WritePace pace,
+            RoomShare share,
             @Nullable Confirmer confirmer,
             AtomicLong unconfirmed,
             BufferPool.Account unsavedBytes) {
@@ -112,6 +115,7 @@ public final class StateWriter {
         this.config = context.setup().state();
         this.store = store;
         this.pace = pace;
+        this.share = share;
         this.confirmer = confirmer;
         this.unconfirmed = unconfirmed;
         this.unsavedBytes = unsavedBytes;
@@ -119,7 +123,7 @@ public final class StateWriter {
 
     /** Returns a writer whose writes also wait for confirmation. */
     StateWriter confirming(Confirmer by) {
-        return new StateWriter(context, store, pace, by, unconfirmed, unsavedBytes);
+        return new StateWriter(context, store, pace, share, by, unconfirmed, unsavedBytes);
     }
 
     void addFigures(Map<String, Long> figures) {
@@ -303,6 +307,9 @@ public final class StateWriter {
 
         private long backlog;
 
+        /** Whether the last slice has exceeded this member's share of the room. */
+        private boolean pauses;
+
         /** Whether the last slice has written nothing but deletions. */
         private boolean onlyDeleted;
 
@@ -314,7 +321,7 @@ public final class StateWriter {
         /** Why a slice was not confirmed. The remaining slices are still written, so that the call is applied as a whole. */
         private volatile @Nullable String problem;
 
-        /** How many of the pace, the store and the confirmations the last slice still waits for. */
+        /** How many of the pace, the share, the store and the confirmations the last slice still waits for. */
         private int awaited;
 
         /** On the loop: how many slices wait for their confirmation. */
@@ -350,6 +357,10 @@ public final class StateWriter {
             }
             countAwaited(1);
             CompletableFuture<Void> paced = pace.onWritten(bytes, backlog);
+            if (pauses) {
+                countAwaited(1);
+                share.pause(this::onWaitEnded);
+            }
             if (confirmer != null && problem == null) {
                 unconfirmedSlices++;
                 confirmer.confirm(footprint, withheld, this);
@@ -439,6 +450,7 @@ public final class StateWriter {
                 }
             }
             backlog = state.backlog();
+            pauses = share.onWritten(state);
             withheld = unspread != null && !unspread.isEmpty();
             hasPartners = slices.hasNext() && state.hasPartners();
         }
