@@ -31,6 +31,9 @@ final class RoomShare {
     /** Half of the room for writes in flight. The rest is a margin. */
     private static final double SPARE = 0.05;
 
+    /** What a tick leaves of the own growth that counts as unseen. Otherwise a steady flow would pause in the end. */
+    private static final double FADE = 0.9;
+
     private static final int QUIET_TICKS = 2;
 
     /** Ends a pause after 10 s, even if another load goes on. */
@@ -155,6 +158,7 @@ final class RoomShare {
         idleTicks = own > LOAD ? 0 : idleTicks + 1;
         compared &= quietTicks > 0;
         steadyTicks++;
+        unsettled *= FADE;
         own = 0;
         theirs = 0;
         phase = phase == Phase.LISTENING ? Phase.ALONE : phase;

@@ -15,6 +15,7 @@ import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Several members load until they are refused. All members then have all that was written. */
 @Tag("slow")
@@ -83,6 +85,21 @@ class SimultaneousLoadsTest implements OneSeed {
     @Test
     void loadersFarFromTheLimitDoNotPause() {
         assertEquals(timeOfLoads(3, 1000L * LIMIT), timeOfLoads(3, 10 * LIMIT));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void steadyFlowsFillThreeQuartersWithoutAPause(int perRoundAtFirst) {
+        start(3, LIMIT, 1000, seed());
+        for (int round = 0; round < LIMIT * 3 / 4 / VALUE.length / (perRoundAtFirst + 2); round++) {
+            List<CompletableFuture<Void>> writes = new ArrayList<>();
+            for (int i = 0; i < perRoundAtFirst + 2; i++) {
+                writes.add(map(i < 3 ? i : 0).put(round + "/" + i, VALUE));
+            }
+            pool.run(Duration.ofMillis(100));
+            writes.forEach(write -> assertTrue(write.isDone() && !write.isCompletedExceptionally(), write::toString));
+        }
+        pool.close();
     }
 
     private Duration timeOfLoads(int writers, long limit) {
