@@ -772,7 +772,7 @@ public final class Hearsay {
         }
 
         private Duration timeToOpen() {
-            return readyTimeout == null ? Opening.READY_TIMEOUT : readyTimeout;
+            return readyTimeout == null ? Duration.ofMinutes(3) : readyTimeout;
         }
 
         private NetCluster startWithProbes(NodeSettings node, HostPort address) {

@@ -10,8 +10,6 @@ import java.util.concurrent.TimeoutException;
 
 /** Implements {@link Hearsay.Builder#open} for a member that has started. */
 final class Opening {
-    static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
-
     private Opening() {}
 
     static Cluster open(Cluster cluster, Duration timeout) {

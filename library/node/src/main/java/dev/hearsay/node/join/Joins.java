@@ -75,7 +75,7 @@ public final class Joins {
         this.lifecycle = lifecycle;
         this.resolver = resolver;
         this.sources = new SeedSources(loop, runner, setup.port());
-        this.search = new RetryJoin(setup, loop, resolver, promises::run, sources, lifecycle);
+        this.search = new RetryJoin(setup, loop, resolver, promises, sources, lifecycle);
     }
 
     /** See {@link dev.hearsay.api.Cluster#join(Collection, boolean)}. */

@@ -70,14 +70,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
         this.absentees = new Absentees(context, absences, margin);
         this.lists = new CompleteLists(absences);
         this.briefings = new Briefings(context, absentees, restarts);
-        this.doubts = new SplitWatch(
-                loop,
-                absences,
-                absentees,
-                margin,
-                () -> doubtSubscribers.forEach(Runnable::run),
-                () -> dialDoubted(margin));
-        onPossibleSplit(briefings::onPossibleSplit);
+        this.doubts = new SplitWatch(loop, absences, absentees, margin, this);
         joins.onCompleteList(this::onList);
     }
 
@@ -253,7 +246,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
      * Dials each failed member in doubt once, because look-ups list its instances until this member has the evidence
      * itself. A few dials are open at a time. A refusal lets the next begin, and silence does so after the patience.
      */
-    private void dialDoubted(long patienceNanos) {
+    void dialDoubted(long patienceNanos) {
         long open = dials.values().stream()
                 .filter(each -> !each.refused && loop.nanoTime() - each.lastAt < patienceNanos)
                 .count();
@@ -262,6 +255,11 @@ public final class NodePresence implements Feature, UnlistedMembers {
                 .limit(Math.max(0, Briefings.FANOUT - open))
                 .toList()
                 .forEach(name -> dial(name, 0));
+    }
+
+    void onDoubtChanged() {
+        briefings.onPossibleSplit();
+        doubtSubscribers.forEach(Runnable::run);
     }
 
     private boolean hasFailedWithState(String name) {

@@ -15,27 +15,18 @@ final class SplitWatch {
     private final Absences absences;
     private final Absentees absentees;
     private final long marginNanos;
-    private final Runnable onChange;
-    private final Runnable seekEvidence;
+    private final NodePresence presence;
     private volatile PossibleSplit present = PossibleSplit.NONE;
     private @Nullable Runnable cancelReview;
     private boolean holds;
     private boolean nobodyAnswers;
 
-    /** @param seekEvidence runs after each review that leaves a doubt, and so at least once in each margin */
-    SplitWatch(
-            NodeLoop loop,
-            Absences absences,
-            Absentees absentees,
-            long marginNanos,
-            Runnable onChange,
-            Runnable seekEvidence) {
+    SplitWatch(NodeLoop loop, Absences absences, Absentees absentees, long marginNanos, NodePresence presence) {
         this.loop = loop;
         this.absences = absences;
         this.absentees = absentees;
         this.marginNanos = marginNanos;
-        this.onChange = onChange;
-        this.seekEvidence = seekEvidence;
+        this.presence = presence;
     }
 
     /** Any thread. */
@@ -73,7 +64,7 @@ final class SplitWatch {
         }
         cancelReview = loop.schedule(this::onMargin, marginNanos);
         if (holds) {
-            loop.command(seekEvidence);
+            loop.command(() -> presence.dialDoubted(marginNanos));
         }
         // A member that is alone reports cut_off instead.
         if (holds && !alone) {
@@ -105,7 +96,7 @@ final class SplitWatch {
     private void set(PossibleSplit next) {
         if (!next.equals(present)) {
             present = next;
-            onChange.run();
+            presence.onDoubtChanged();
         }
     }
 }

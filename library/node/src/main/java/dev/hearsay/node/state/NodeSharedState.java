@@ -73,7 +73,6 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     private final HeapBudget budget;
     private final StateConfig config;
     private final WritePace pace;
-    private final RoomShare share;
     private final PublishedEntries entries = new PublishedEntries();
     private final StateWatchers watchers;
     private final LiveFacts liveFacts;
@@ -89,7 +88,6 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     private final RecentEntries recent;
     private final @Nullable StateStore store;
     private final @Nullable StoreWatch storeWatch;
-    private final RefusedValues refused;
 
     /** Made on first use, like the next, because many members never write. */
     private @Nullable StateWriter writer;
@@ -104,7 +102,14 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     private @Nullable ConfirmQueue confirmQueue;
     private @Nullable Tickets tickets;
     private @Nullable AbsentReplicas absent;
-    private BooleanSupplier holdsLease = () -> false;
+    private @Nullable BooleanSupplier holdsLease;
+
+    /** Made at the first refusal, and read on any thread. */
+    private volatile @Nullable RefusedValues refused;
+
+    /** Made with the writer, on any thread. */
+    private volatile @Nullable RoomShare share;
+
     private boolean arriving = true;
 
     private boolean changed;
@@ -133,12 +138,10 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
         this.clock = new ClusterClock(context.loop());
         this.store = store;
         this.storeWatch = store == null ? null : new StoreWatch(store, context.loop());
-        this.refused = new RefusedValues(context);
         this.watchers = new StateWatchers(context);
         this.liveFacts = new LiveFacts(context, this);
         this.unreadable = new UnreadableValues(context);
         this.pace = new WritePace(config.maxBacklogBytes());
-        this.share = new RoomShare(context.loop(), config, this::compareWithAny);
         this.stateLog = new StateLog(context.name(), config, context.loop().conditions());
         this.stored = new StoredEntries(store, stateLog);
         this.sync = new SyncProgress(context, then -> tickets().take(then));
@@ -181,7 +184,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
 
     public Confirmations confirmations() {
         if (confirmations == null) {
-            confirmations = new Confirmations(context, this, storeWatch, () -> holdsLease.getAsBoolean());
+            confirmations = new Confirmations(context, this, storeWatch, () -> holdsLease != null && holdsLease.getAsBoolean());
         }
         return confirmations;
     }
@@ -268,8 +271,12 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
             watchers.onProgress(progress);
         } else if (event instanceof Event.StateSynced synced) {
             sync.onSynced();
-            share.onSynced();
-            refused.onCaughtUp(core);
+            if (share != null) {
+                share.onSynced();
+            }
+            if (refused != null) {
+                refused.onCaughtUp(core);
+            }
             stored.onSynced(synced.stamp(), core);
         } else if (event instanceof Event.StateCompared compared) {
             sync.onCompared(compared);
@@ -282,6 +289,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
             afterHandoff.clear();
         } else {
             if (event instanceof Event.StateFull full) {
+                refused = refused == null ? new RefusedValues(context) : refused;
                 refused.onRefused(full.entry(), core);
             }
             return stateLog.on(event, context.loop().nanoTime());
@@ -306,7 +314,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
             if (storeWatch != null && after != null) {
                 storeWatch.onChanged(after.bytes());
             }
-            if (after != null) {
+            if (share != null && after != null) {
                 share.onPut(change.before(), after, after.writer() == core.replica());
             }
             countDelay(change.before(), after);
@@ -396,7 +404,9 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     public CompletableFuture<Void> stop() {
         // These writes have taken place, and must not fail with the node.
         pace.release(0);
-        share.release();
+        if (share != null) {
+            share.release();
+        }
         watchers.stop();
         return store == null ? CompletableFuture.completedFuture(null) : store.close();
     }
@@ -420,7 +430,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
             pace.release(core.backlog());
             replication.onTurnEnd(core);
             followArrival();
-            if (refused.any() && !core.hasPartners()) {
+            if (refused != null && refused.any() && !core.hasPartners()) {
                 refused.onCaughtUp(core);
             }
         }
@@ -495,7 +505,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     @Nullable Bytes read(EntryId id) {
         context.lifecycle().reads().check();
         Bytes value = value(id);
-        if (value == null && refused.any()) {
+        if (value == null && refused != null && refused.any()) {
             throw refused.cannotTell();
         }
         return value;
@@ -515,7 +525,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
         List<Entry> versions = Views.collection(published(), StateKind.REGISTER, register).stream()
                 .filter(version -> version.holds(now))
                 .toList();
-        if (versions.isEmpty() && refused.any()) {
+        if (versions.isEmpty() && refused != null && refused.any()) {
             throw refused.cannotTell();
         }
         return versions;
@@ -523,7 +533,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
 
     /** Returns the published values at this moment. */
     EntriesView view() {
-        return refused.any() ? present().incomplete(refused::cannotTell) : present();
+        return refused != null && refused.any() ? present().incomplete(refused::cannotTell) : present();
     }
 
     private EntriesView present() {
@@ -662,6 +672,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
 
     public synchronized StateWriter writer() {
         if (writer == null) {
+            share = new RoomShare(context.loop(), config, this::compareWithAny);
             writer = new StateWriter(context, storeWatch, pace, share);
         }
         return writer;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UnreplicatedWrites {
     private static final Comparator<Entry> BY_TIME =
-            Comparator.comparingLong(Entry::time).thenComparingLong(Entry::hash);
+            (a, b) -> a.time() == b.time() ? Long.compare(a.hash(), b.hash()) : Long.compare(a.time(), b.time());
 
     /** A node that was alone may have written the whole state, so a confirmation visits only the writes that stay. */
     private NavigableSet<Entry> entries = new TreeSet<>(BY_TIME);
