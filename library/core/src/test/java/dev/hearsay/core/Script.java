@@ -119,13 +119,13 @@ final class Script {
         switch (w.get(0)) {
             case "among-ours" -> node = node((member, ability) -> true, AdmissionCheck.ANYBODY, NodeDelegate.SERF);
             case "among-sharing" ->
-                node =
-                        StateScript.at(node((member, ability) -> true, AdmissionCheck.ANYBODY, StateScript.SHARING), now);
+                node = StateScript.at(
+                        node((member, ability) -> true, AdmissionCheck.ANYBODY, StateScript.SHARING), now);
             case "among-heartbeats" -> {
                 HeartbeatConfig counted = HeartbeatConfig.DEFAULTS.withDetector(HeartbeatConfig.Detector.HEARTBEAT);
                 config = config.toBuilder().heartbeats(counted).build();
-                node =
-                        node((member, ability) -> !member.name().equals("n9"), AdmissionCheck.ANYBODY, NodeDelegate.SERF);
+                node = node(
+                        (member, ability) -> !member.name().equals("n9"), AdmissionCheck.ANYBODY, NodeDelegate.SERF);
             }
             case "with-process-ids" -> node = node(new IdentifiedPeers(), AdmissionCheck.ANYBODY, NodeDelegate.SERF);
             case "among-restarting" -> node = node(new RestartingPeers(), AdmissionCheck.ANYBODY, NodeDelegate.SERF);
@@ -304,7 +304,8 @@ final class Script {
     }
 
     private static StreamMessage.PushPull pushPull(List<String> w) {
-        List<MemberClaim> claims = w.subList(1, w.size()).stream().map(Script::claim).collect(Collectors.toList());
+        List<MemberClaim> claims =
+                w.subList(1, w.size()).stream().map(Script::claim).collect(Collectors.toList());
         return new StreamMessage.PushPull(true, claims, intents(w));
     }
 

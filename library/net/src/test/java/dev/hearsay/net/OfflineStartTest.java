@@ -45,8 +45,7 @@ class OfflineStartTest {
                         "the member says why it waits",
                         Duration.ofSeconds(50),
                         () -> member.conditions().current().toString().contains("it is not ready, because"));
-                boolean blamesDns =
-                        member.conditions().current().toString().contains("the DNS lookup of a seed fails");
+                boolean blamesDns = member.conditions().current().toString().contains("the DNS lookup of a seed fails");
                 System.out.println(member.conditions().current());
                 System.out.println("ready: " + member.ready().isDone() + ", DNS fails: " + blamesDns);
             }

@@ -77,9 +77,8 @@ class SummedTableTest {
         Address v6 = Address.of(Objects.requireNonNull(IpText.parse("fd00::1")), 7946);
         assertEquals(
                 -2664753088797591713L,
-                SummedTable.hash(
-                        new Member(
-                                new MemberClaim("n1", 1, v6, Bytes.EMPTY, Versions.SERF, MemberState.ALIVE), false, 0)));
+                SummedTable.hash(new Member(
+                        new MemberClaim("n1", 1, v6, Bytes.EMPTY, Versions.SERF, MemberState.ALIVE), false, 0)));
     }
 
     private static Member member(String name, long incarnation, int state) {

@@ -35,7 +35,9 @@ record SeedCount(
     static SeedCount of(List<SeedOutcome> outcomes, Predicate<String> refusalsCount) {
         Map<String, List<SeedOutcome>> addressesOf = new LinkedHashMap<>();
         for (SeedOutcome each : outcomes) {
-            addressesOf.computeIfAbsent(each.result().seed(), _ -> new ArrayList<>()).add(each);
+            addressesOf
+                    .computeIfAbsent(each.result().seed(), _ -> new ArrayList<>())
+                    .add(each);
         }
         // Names with several addresses come first, so that a seed which repeats one of them adds no host.
         List<List<SeedOutcome>> bySeed = addressesOf.values().stream()

@@ -184,7 +184,8 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
 
     public Confirmations confirmations() {
         if (confirmations == null) {
-            confirmations = new Confirmations(context, this, storeWatch, () -> holdsLease != null && holdsLease.getAsBoolean());
+            confirmations =
+                    new Confirmations(context, this, storeWatch, () -> holdsLease != null && holdsLease.getAsBoolean());
         }
         return confirmations;
     }

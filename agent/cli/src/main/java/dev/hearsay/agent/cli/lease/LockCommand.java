@@ -80,7 +80,8 @@ public final class LockCommand extends ClientCommand {
 
     @Option(
             names = "-claim",
-            description = "Takes a claim instead, which needs no voters, but has a holder on each side of a network partition.")
+            description =
+                    "Takes a claim instead, which needs no voters, but has a holder on each side of a network partition.")
     private boolean claimFlag;
 
     @Option(names = "-try", description = "Gives up if the name has a holder.")
