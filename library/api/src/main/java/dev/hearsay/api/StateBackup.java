@@ -87,7 +87,7 @@ public interface StateBackup {
      *     It also fails with {@link IOException}, after writing everything, if counters were cleared and may be inexact. The message names them
      * @throws InvalidBackup if the backup is cut off, damaged or foreign
      * @throws IllegalStateException if it exceeds this member's limits, another import is running here, or this member
-     *     does not have its cluster's data yet
+     *     does not have its cluster's data yet. Also if it is cut off, and so refuses to write to a map
      */
     CompletableFuture<Imported> importFrom(InputStream in, Existing existing) throws IOException;
 

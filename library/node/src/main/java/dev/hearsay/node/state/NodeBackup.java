@@ -29,8 +29,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -147,6 +149,10 @@ final class NodeBackup implements StateBackup, StateImport.Target {
         }
         // What an import keeps and replaces depends on the existing data.
         context.lifecycle().reads().check();
+        if (isCutOff() && holdsOnLoop(writer::isCutOff)) {
+            throw new BackupNotNow("this member is cut off from its cluster, so an import would later replace what the"
+                    + " others have written: try again later, or import at another member");
+        }
         if (!importing.compareAndSet(false, true)) {
             throw new BackupNotNow("another import is running on this member: try again when it has ended");
         }
@@ -184,6 +190,17 @@ final class NodeBackup implements StateBackup, StateImport.Target {
 
     private boolean isCutOff() {
         return context.isApart() || context.loop().conditions().has(ConditionKind.CUT_OFF);
+    }
+
+    /** Waits for the loop to test the condition between two turns. Returns false if the member closes first. */
+    private boolean holdsOnLoop(BooleanSupplier condition) {
+        CompletableFuture<Boolean> answer = context.promises().make();
+        context.loop().command(() -> context.promises().complete(answer, condition.getAsBoolean()));
+        try {
+            return answer.join();
+        } catch (CompletionException closed) {
+            return false;
+        }
     }
 
     private void checkReady() {

@@ -126,6 +126,11 @@ public final class StateWriter {
         return new StateWriter(context, store, pace, share, by, unconfirmed, unsavedBytes);
     }
 
+    /** On the loop: returns whether this writer refuses to change maps, because the member is cut off. */
+    boolean isCutOff() {
+        return confirmer != null && confirmer.isCutOff();
+    }
+
     void addFigures(Map<String, Long> figures) {
         figures.put("state_confirm_failures", unconfirmed.get());
     }
@@ -344,7 +349,7 @@ public final class StateWriter {
             if (context.loop().stopped()) {
                 return;
             }
-            boolean cutOff = !changed && confirmer != null && confirmer.isCutOff();
+            boolean cutOff = !changed && isCutOff();
             if (!context.promises().attempt(promise, (node, now, out) -> applyOrRefuse(node, cutOff, now, out))) {
                 return;
             }

@@ -12,8 +12,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.HearsayFailure;
 import dev.hearsay.api.State;
+import dev.hearsay.api.StateBackup.Existing;
+import dev.hearsay.node.state.backup.BackupNotNow;
 import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +83,34 @@ class CutOffWritesTest implements OneSeed {
         pool.clusters()
                 .forEach(each -> assertEquals("tea,milk", map(each.state()).get("ann")));
         map(at(0)).put("ann", "tea,milk,soap").join();
+    }
+
+    private byte[] export() throws IOException {
+        var out = new ByteArrayOutputStream();
+        at(0).backup().exportTo(out);
+        return out.toByteArray();
+    }
+
+    private static CompletableFuture<?> restore(State state, byte[] backup) throws IOException {
+        return state.backup().importFrom(new ByteArrayInputStream(backup), Existing.OVERWRITE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"11", "60"})
+    void importIsRefusedUnlessItNeedsNoConfirmation(int seconds) throws IOException {
+        start(3);
+        byte[] backup = export();
+        map(at(0)).put("ann", "soap").join();
+        pool.isolate(0).run(ofSeconds(seconds));
+        map(at(1)).put("ann", "milk").join();
+
+        assertThrows(BackupNotNow.class, () -> restore(at(0), backup).join());
+        pool.heal().run(ofMinutes(1));
+        assertEquals("milk", map(at(0)).get("ann"));
+
+        pool.isolate(0).run(ofSeconds(seconds));
+        pool.await(restore(at(0).confirmedBy(0), backup), ofSeconds(1));
+        assertEquals("tea", map(at(0)).get("ann"));
     }
 
     @Test
