@@ -90,7 +90,7 @@ final class NodeBackup implements StateBackup, StateImport.Target {
             context.lifecycle().reads().check();
         }
         checkReady();
-        if (!forced && isCutOff()) {
+        if (!forced && isCutOff() && !isLastMember()) {
             throw new BackupNotNow(
                     "this member is cut off from its cluster, so its state may be empty or stale: export from another member, or force the export");
         }
@@ -190,6 +190,10 @@ final class NodeBackup implements StateBackup, StateImport.Target {
 
     private boolean isCutOff() {
         return context.isApart() || context.loop().conditions().has(ConditionKind.CUT_OFF);
+    }
+
+    private boolean isLastMember() {
+        return state.hasMetCluster() && holdsOnLoop(() -> state.confirmations().haveAllOthersEnded());
     }
 
     /** Waits for the loop to test the condition between two turns. Returns false if the member closes first. */

@@ -112,6 +112,9 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
 
     private boolean arriving = true;
 
+    /** Whether this process has ever shared its state with another member. */
+    private volatile boolean hadPartners;
+
     private boolean changed;
 
     /** The time of this turn's first change. */
@@ -431,6 +434,9 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
             pace.release(core.backlog());
             replication.onTurnEnd(core);
             followArrival();
+            if (!hadPartners && core.hasPartners()) {
+                hadPartners = true;
+            }
             if (refused != null && refused.any() && !core.hasPartners()) {
                 refused.onCaughtUp(core);
             }
@@ -530,6 +536,11 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
             throw refused.cannotTell();
         }
         return versions;
+    }
+
+    /** Returns whether the member has arrived, and has met another one that shares state. Any thread. */
+    boolean hasMetCluster() {
+        return hadPartners && context.lifecycle().hasArrived();
     }
 
     /** Returns the published values at this moment. */

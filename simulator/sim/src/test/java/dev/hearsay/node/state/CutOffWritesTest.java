@@ -113,6 +113,27 @@ class CutOffWritesTest implements OneSeed {
         assertEquals("tea", map(at(0)).get("ann"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"left, true", "crashed, true", "one silent, false", "cut off, false", "never met, false"})
+    void loneMemberExportsOnlyIfItHasSeenAllOthersEnd(String others, boolean exports) throws IOException {
+        pool = SimulatedClusters.of(3).seed(seed()).seeds(0, 1, 2).start().run(ofSeconds(10));
+        map(at(0)).put("ann", "tea").join();
+        switch (others) {
+            case "left" -> IntStream.of(1, 2).forEach(i -> pool.cluster(i).shutdown().join());
+            case "crashed" -> pool.crash(1).crash(2);
+            case "one silent" -> pool.crash(1).powerOff(2);
+            case "cut off" -> pool.isolate(0);
+            default -> pool.crash(0).crash(1).crash(2).restart(0);
+        }
+        pool.run(ofMinutes(5));
+
+        if (exports) {
+            pool.await(restore(at(0), export()), ofSeconds(1));
+        } else {
+            assertThrows(BackupNotNow.class, this::export);
+        }
+    }
+
     @Test
     void typesThatMergeAndTheOptOutAreStillApplied() {
         start(3);

@@ -115,6 +115,11 @@ public final class Confirmations {
                 && exchange.silentMembers(EntryExchange.MAX_DIALS) > (quorum.awaitsMembers() ? 1 : 0);
     }
 
+    /** Returns whether every other member that shares state has left, or is known to have ended. Not within a turn. */
+    public boolean haveAllOthersEnded() {
+        return exchange.confirmers().others().isEmpty() && exchange.silentMembers(EntryExchange.MAX_DIALS) == 0;
+    }
+
     private void start(Round round) {
         rounds.add(round);
         openBytes += round.bytes;
