@@ -63,7 +63,8 @@ public interface StateBackup {
     }
 
     /**
-     * Writes the state as it is at this moment, while writes go on. Returns the number of entries.
+     * Writes the state as it is at this moment, while writes go on. Returns the number of entries. A member that has
+     * refused other members' values for want of room exports what it has, and logs a warning.
      *
      * @throws IllegalStateException if this member is cut off from its cluster, unless the export is {@link #forced}
      */

@@ -106,6 +106,14 @@ final class NodeBackup implements StateBackup, StateImport.Target {
             }
         }
         long count = backup.finish();
+        if (state.isIncomplete()) {
+            log.warn(
+                    "member '{}' has exported {} entries, but the backup may be incomplete: its shared state is full,"
+                            + " so it has refused values of other members. Export from a member with room, or raise"
+                            + " the limits",
+                    context.name(),
+                    count);
+        }
         if (count > 0) {
             var _ = remember(history.endedAt(wallMillis));
         }

@@ -543,6 +543,11 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
         return hadPartners && context.lifecycle().hasArrived();
     }
 
+    /** Returns whether the member lacks values that it has refused for want of room. Any thread. */
+    boolean isIncomplete() {
+        return refused != null && refused.any();
+    }
+
     /** Returns the published values at this moment. */
     EntriesView view() {
         return refused != null && refused.any() ? present().incomplete(refused::cannotTell) : present();
