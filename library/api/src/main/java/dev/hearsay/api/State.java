@@ -234,7 +234,11 @@ public interface State {
             return all;
         }
 
-        /** Removes a key. Completes with whether it was here. It also removes an earlier value that has yet to arrive, and so always leaves a tombstone. */
+        /**
+         * Removes a key. Completes with whether it was here. It also removes an earlier value that has yet to arrive,
+         * and so always leaves a tombstone. At a member that has refused the value for want of room, it completes with
+         * false, and still removes the key at the other members.
+         */
         CompletableFuture<Boolean> remove(String key);
 
         /**
