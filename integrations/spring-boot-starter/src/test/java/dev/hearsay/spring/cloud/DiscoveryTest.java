@@ -12,6 +12,7 @@ import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.Services;
 import dev.hearsay.net.Crash;
+import dev.hearsay.net.HearsayRuntime;
 import dev.hearsay.spring.Contexts;
 import java.io.IOException;
 import java.net.URI;
@@ -88,19 +89,43 @@ class DiscoveryTest {
                 .toList();
     }
 
-    /** The first member that is lost has the only instance. */
+    /** The member's executor runs the listener on its event loop, which then stands still. */
+    private static void hang(Cluster member, CompletableFuture<Void> end) {
+        String name = member.self().name();
+        member.onUserEvent(event -> {
+            if (event.name().equals(name)) {
+                end.join();
+            }
+        });
+        var _ = member.event(name, new byte[0], false);
+    }
+
+    /** The first member that is lost has the only instance. A killed member is confirmed dead, and a hung one is not. */
     @ParameterizedTest
-    @CsvSource({"2, 1, false", "3, 1, false", "3, 2, true", "4, 2, true", "5, 4, true"})
-    void the_loss_of_half_the_cluster_and_two_members_keeps_the_last_known_instances(int size, int lost, boolean kept) {
+    @CsvSource({
+        "2, 1, hung, false",
+        "3, 1, hung, false",
+        "3, 2, hung, true",
+        "4, 2, hung, true",
+        "5, 4, hung, true",
+        "3, 2, killed, false"
+    })
+    void the_loss_of_half_the_cluster_and_two_members_keeps_the_last_known_instances(
+            int size, int lost, String how, boolean kept) {
         runner.run(context -> {
             Cluster caller = context.getBean(Cluster.class);
             List<Cluster> others = new ArrayList<>();
+            CompletableFuture<Void> end = new CompletableFuture<>();
             try {
                 for (int i = 1; i < size; i++) {
-                    others.add(Hearsay.builder()
-                            .name("other-" + i)
-                            .bind("127.0.0.1", 0)
-                            .start());
+                    try (HearsayRuntime own = HearsayRuntime.create()) {
+                        others.add(Hearsay.builder()
+                                .name("other-" + i)
+                                .bind("127.0.0.1", 0)
+                                .runtime(own)
+                                .executor(Runnable::run)
+                                .start());
+                    }
                     others.get(i - 1)
                             .join("127.0.0.1:" + caller.self().address().getPort())
                             .join();
@@ -109,7 +134,11 @@ class DiscoveryTest {
                 await().until(() ->
                         caller.liveMembers().size() == size && ports(context).equals(List.of(1)));
 
-                Crash.now(others.subList(0, lost));
+                if (how.equals("killed")) {
+                    Crash.now(others.subList(0, lost));
+                } else {
+                    others.subList(0, lost).forEach(member -> hang(member, end));
+                }
 
                 await().atMost(Duration.ofMinutes(1))
                         .until(() -> caller.liveMembers().size() == size - lost);
@@ -119,6 +148,7 @@ class DiscoveryTest {
                     assertEquals(kept ? 1 : 0, discovery.getInstances("stock").size());
                 });
             } finally {
+                end.complete(null);
                 Crash.now(others);
             }
         });
