@@ -119,7 +119,8 @@ class CutOffWritesTest implements OneSeed {
         pool = SimulatedClusters.of(3).seed(seed()).seeds(0, 1, 2).start().run(ofSeconds(10));
         map(at(0)).put("ann", "tea").join();
         switch (others) {
-            case "left" -> IntStream.of(1, 2).forEach(i -> pool.cluster(i).shutdown().join());
+            case "left" ->
+                IntStream.of(1, 2).forEach(i -> pool.cluster(i).shutdown().join());
             case "crashed" -> pool.crash(1).crash(2);
             case "one silent" -> pool.crash(1).powerOff(2);
             case "cut off" -> pool.isolate(0);
