@@ -206,4 +206,12 @@ class SurvivableRunTest {
         assertEquals(Optional.empty(), result.violation(), result::history);
         assertEquals(result, SurvivableRun.run(slow));
     }
+
+    /** While n2 restarts, only the slow n1 confirms. Its replies arrive after n2's return. */
+    @Test
+    void slowRepliesFromBeforeARestartDoNotTeachAWriterToWait() {
+        Script script = RandomScript.draw(Fuzzer.number(27011007, 82), OFF);
+        assertEquals(Script.Fault.Kind.SLOW_MEMBER, script.fault().kind());
+        assertEquals(Optional.empty(), SurvivableRun.run(script).violation());
+    }
 }

@@ -51,6 +51,11 @@ public final class Confirmations {
     /** How long even the quickest member takes to confirm. It fades, so that a member which has recovered is found. */
     private long quickestNanos;
 
+    /** Identifies the members among whom that is learned, and since when. A new member may be quicker. */
+    private long learnsAmong;
+
+    private long learnsSince;
+
     /** When a round last found the timeouts of writes suspended, or else when this object was made. */
     private long suspendedAt;
 
@@ -137,6 +142,11 @@ public final class Confirmations {
     private void onTick() {
         ticking = false;
         quickestNanos = rounds.isEmpty() ? 0 : quickestNanos - quickestNanos / FADE_TICKS;
+        if (learnsAmong != exchange.confirmers().digest) {
+            learnsAmong = exchange.confirmers().digest;
+            learnsSince = context.loop().nanoTime();
+            quickestNanos = 0;
+        }
         late.removeIf(member -> !exchange.confirmers().canAsk(member));
         List.copyOf(rounds).forEach(Round::advance);
         scheduleTick();
@@ -294,7 +304,9 @@ public final class Confirmations {
                 late.remove(member);
             }
             if (!confirmed) {
-                boolean allAreSlow = asked > 1 && nanos > 2 * (Tally.PATIENCE_NANOS + transferNanos);
+                boolean allAreSlow = asked > 1
+                        && nanos > 2 * (Tally.PATIENCE_NANOS + transferNanos)
+                        && nanos <= context.loop().nanoTime() - learnsSince;
                 quickestNanos = allAreSlow ? nanos : Math.min(nanos, quickestNanos);
             }
             confirmed = true;
