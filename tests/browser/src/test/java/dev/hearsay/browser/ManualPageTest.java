@@ -144,7 +144,7 @@ class ManualPageTest {
                 .picture("manual-search-name")
                 .find("#search-field")
                 .sendKeys(Keys.ENTER);
-        browser.says("tr:has(:target)", "No majority");
+        browser.says("tr:has(:target)", "voters can vote");
     }
 
     @Test
