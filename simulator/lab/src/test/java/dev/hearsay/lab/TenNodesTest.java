@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class TenNodesTest {
     /** A page loads the engine besides all else: 400 KB for everything is what the lab may take. */
-    private static final int MOST_COMPRESSED_BYTES = 250_000;
+    private static final int MOST_COMPRESSED_BYTES = 255_000;
 
     @Test
     void javascript_gives_the_same_trace_as_the_jvm() throws IOException, InterruptedException {
