@@ -512,8 +512,8 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     @Nullable Bytes read(EntryId id) {
         context.lifecycle().reads().check();
         Bytes value = value(id);
-        if (value == null && refused != null && refused.any()) {
-            throw refused.cannotTell();
+        if (value == null && isIncomplete()) {
+            throw cannotTell();
         }
         return value;
     }
@@ -532,8 +532,8 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
         List<Entry> versions = Views.collection(published(), StateKind.REGISTER, register).stream()
                 .filter(version -> version.holds(now))
                 .toList();
-        if (versions.isEmpty() && refused != null && refused.any()) {
-            throw refused.cannotTell();
+        if (versions.isEmpty() && isIncomplete()) {
+            throw cannotTell();
         }
         return versions;
     }
@@ -550,7 +550,11 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
 
     /** Returns the published values at this moment. */
     EntriesView view() {
-        return refused != null && refused.any() ? present().incomplete(refused::cannotTell) : present();
+        return isIncomplete() ? present().incomplete(this::cannotTell) : present();
+    }
+
+    private RuntimeException cannotTell() {
+        return NoDataYet.withoutRoom(context.name());
     }
 
     private EntriesView present() {

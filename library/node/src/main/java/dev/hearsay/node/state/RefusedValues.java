@@ -4,7 +4,6 @@ import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.feature.FeatureContext;
-import dev.hearsay.node.feature.NoDataYet;
 
 /**
  * Knows whether the member lacks values that it has refused for want of room. It then cannot tell that a key is absent. On
@@ -40,10 +39,5 @@ final class RefusedValues {
     /** Any thread. */
     boolean any() {
         return any;
-    }
-
-    /** Returns the failure of a look-up that has found nothing. Any thread. */
-    RuntimeException cannotTell() {
-        return NoDataYet.withoutRoom(context.name());
     }
 }
