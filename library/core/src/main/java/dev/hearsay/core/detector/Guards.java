@@ -17,6 +17,7 @@ import dev.hearsay.core.membership.Sampling;
 import dev.hearsay.core.membership.SummedTable;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -120,19 +121,17 @@ public final class Guards {
     }
 
     private void open(int missing, long now, Outbox out) {
-        boolean pausing = now - pausedUntil < 0;
-        if (pausing) {
+        if (now - pausedUntil < 0) {
             return;
         }
         Member self = membership.self();
-        boolean nobody = true;
-        for (Member member : Sampling.pick(table, missing, node.random(), this::eligible)) {
-            nobody = false;
+        List<Member> chosen = Sampling.pick(table, missing, node.random(), this::eligible);
+        for (Member member : chosen) {
             long stream = STREAMS | ++lastStream;
             streams.put(stream, new Watch(member.name(), now, true));
             out.open(stream, member.address(), new StreamMessage.Guard(self.name(), self.incarnation()));
         }
-        if (nobody) {
+        if (chosen.isEmpty()) {
             failures = 0;
         }
     }

@@ -10,28 +10,31 @@ import org.jspecify.annotations.Nullable;
  * not.
  */
 final class HeartbeatState {
-    private final String name;
+    final String name;
 
     /** Null if the member sends no heartbeats. */
-    private @Nullable PhiAccrual arrivals;
+    @Nullable PhiAccrual arrivals;
 
     /** The claim that was seen last, to detect changes. */
-    private MemberClaim claim;
+    MemberClaim claim;
 
     /** A damped member is not judged, but its counter is passed on. Otherwise those that list it again would not hear it. */
     boolean damped;
 
-    private long key;
-    private boolean heard;
-    private int counter;
-    private long last;
-    private boolean accused;
+    long key;
+
+    /** Whether its counter is known, and so can be passed on. */
+    boolean heard;
+
+    int counter;
+    long last;
+    boolean accused;
 
     /** The latest tick at which the member was live. */
-    private long seen;
+    long seenAt;
 
     /** The latest tick at which its counter was sent. */
-    private long sent;
+    long sentAt;
 
     /** Starts to track a member that is new or back. Its silence counts from now. */
     HeartbeatState(Member member, @Nullable PhiAccrual arrivals, long now) {
@@ -47,22 +50,6 @@ final class HeartbeatState {
         return SummedTable.identity(member.name(), member.incarnation());
     }
 
-    String name() {
-        return name;
-    }
-
-    MemberClaim claim() {
-        return claim;
-    }
-
-    long key() {
-        return key;
-    }
-
-    @Nullable PhiAccrual arrivals() {
-        return arrivals;
-    }
-
     /** Takes the member's new claim. A new incarnation resets the counter and the silence. */
     void become(Member member, @Nullable PhiAccrual nextArrivals, long now) {
         if (member.incarnation() != claim.incarnation()) {
@@ -73,15 +60,6 @@ final class HeartbeatState {
         }
         claim = member.claim();
         arrivals = nextArrivals;
-    }
-
-    /** Returns whether its counter is known, and so can be passed on. */
-    boolean heard() {
-        return heard;
-    }
-
-    int counter() {
-        return counter;
     }
 
     /** Returns whether that counter is a new heartbeat. Counters have 32 bits, and are compared around a circle. */
@@ -103,33 +81,5 @@ final class HeartbeatState {
         heard = true;
         accused = false;
         last = now;
-    }
-
-    long last() {
-        return last;
-    }
-
-    boolean accused() {
-        return accused;
-    }
-
-    void accuse() {
-        accused = true;
-    }
-
-    void seen(long tick) {
-        seen = tick;
-    }
-
-    boolean seenIn(long tick) {
-        return seen == tick;
-    }
-
-    void send(long tick) {
-        sent = tick;
-    }
-
-    boolean sentIn(long tick) {
-        return sent == tick;
     }
 }

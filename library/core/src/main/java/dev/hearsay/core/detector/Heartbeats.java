@@ -108,7 +108,7 @@ public final class Heartbeats {
     /** Returns whether the member is judged here, so that it need not be probed. */
     public boolean judges(Member member) {
         HeartbeatState state = states.get(member.name());
-        return state != null && state.arrivals() != null && !state.damped;
+        return state != null && state.arrivals != null && !state.damped;
     }
 
     /**
@@ -117,7 +117,7 @@ public final class Heartbeats {
      */
     public OptionalDouble phi(String member, long now) {
         HeartbeatState state = states.get(member);
-        PhiAccrual arrivals = state == null ? null : state.arrivals();
+        PhiAccrual arrivals = state == null ? null : state.arrivals;
         Member known = table.find(member);
         if (state == null
                 || arrivals == null
@@ -127,8 +127,8 @@ public final class Heartbeats {
             return OptionalDouble.empty();
         }
         // A member that has come back or refuted since the last tick starts afresh.
-        boolean fresh = known.incarnation() != state.claim().incarnation();
-        return OptionalDouble.of(rate().phi(arrivals, fresh ? 0 : now - state.last()));
+        boolean fresh = known.incarnation() != state.claim.incarnation();
+        return OptionalDouble.of(rate().phi(arrivals, fresh ? 0 : now - state.last));
     }
 
     /** Ends an interval: judges the silent members, and sends counters. */
@@ -163,7 +163,7 @@ public final class Heartbeats {
             } else if (state.isNewer(beat.counter())) {
                 counters.count(Counter.HEARTBEATS);
                 state.beat(beat.counter(), counts, now);
-                suspicions.onAnswer(state.name(), now, out);
+                suspicions.onAnswer(state.name, now, out);
             }
         }
     }
@@ -182,16 +182,16 @@ public final class Heartbeats {
             if (state == null) {
                 state = new HeartbeatState(member, arrivals(member, null), now);
                 states.put(member.name(), state);
-                byKey.put(state.key(), state);
+                byKey.put(state.key, state);
                 turns.add(state);
-            } else if (!state.claim().equals(member.claim())) {
-                byKey.remove(state.key());
-                state.become(member, arrivals(member, state.arrivals()), now);
-                byKey.put(state.key(), state);
+            } else if (!state.claim.equals(member.claim())) {
+                byKey.remove(state.key);
+                state.become(member, arrivals(member, state.arrivals), now);
+                byKey.put(state.key, state);
             }
-            state.seen(ticks);
+            state.seenAt = ticks;
             state.damped = !member.state().live();
-            participants += state.arrivals() == null || state.damped ? 0 : 1;
+            participants += state.arrivals == null || state.damped ? 0 : 1;
         }
         forgetTheGone();
     }
@@ -208,12 +208,12 @@ public final class Heartbeats {
         int had = 0;
         for (int i = 0; i < turns.size(); i++) {
             HeartbeatState state = turns.get(i);
-            if (state.seenIn(ticks)) {
+            if (state.seenAt == ticks) {
                 had += i < turn ? 1 : 0;
                 turns.set(kept++, state);
             } else {
-                states.remove(state.name());
-                byKey.remove(state.key());
+                states.remove(state.name);
+                byKey.remove(state.key);
             }
         }
         turns.subList(kept, turns.size()).clear();
@@ -229,15 +229,15 @@ public final class Heartbeats {
         boolean deaf = false;
         for (int i = 0; i < turns.size() && accusations < MAX_ACCUSATIONS; i++) {
             HeartbeatState state = turns.get(i);
-            PhiAccrual arrivals = state.arrivals();
-            long silence = now - state.last();
+            PhiAccrual arrivals = state.arrivals;
+            long silence = now - state.last;
             if (arrivals == null
                     || state.damped
                     || silence / slowness < rate().limit(arrivals)
                     || restarts(state, now)) {
                 continue;
             }
-            if (state.accused()) {
+            if (state.accused) {
                 insist(state, now, out);
                 continue;
             }
@@ -247,7 +247,7 @@ public final class Heartbeats {
                 return;
             }
             accusations++;
-            deaf |= lastHeard - state.last() <= 0;
+            deaf |= lastHeard - state.last <= 0;
             accuse(state, now, out);
         }
         // Nobody else was heard either, so this node may be deaf (Lifeguard, section IV-A).
@@ -259,21 +259,21 @@ public final class Heartbeats {
 
     /** Returns whether the member has announced a restart. */
     private boolean restarts(HeartbeatState state, long now) {
-        Member known = table.find(state.name());
+        Member known = table.find(state.name);
         return known != null && membership.restarts().awaited(known, now);
     }
 
     /** The accusation may have been ignored, and no further heartbeat of a dead member would prompt another. */
     private void insist(HeartbeatState state, long now, Outbox out) {
-        Member known = table.find(state.name());
+        Member known = table.find(state.name);
         if (known != null) {
             suspicions.onLastingSilence(known, now, out);
         }
     }
 
     private void accuse(HeartbeatState state, long now, Outbox out) {
-        state.accuse();
-        Member known = table.find(state.name());
+        state.accused = true;
+        Member known = table.find(state.name);
         if (known != null && known.claimed().live()) {
             counters.count(Counter.HEARTBEATS_MISSED);
             suspicions.onSilence(known, 0, now, out);
@@ -304,9 +304,9 @@ public final class Heartbeats {
             }
             Collections.swap(turns, turn, turn + node.random().below(turns.size() - turn));
             HeartbeatState state = turns.get(turn++);
-            if (state.heard() && state.arrivals() != null && !state.sentIn(ticks)) {
-                state.send(ticks);
-                beats.add(new Message.Beat(state.key(), state.counter()));
+            if (state.heard && state.arrivals != null && state.sentAt != ticks) {
+                state.sentAt = ticks;
+                beats.add(new Message.Beat(state.key, state.counter));
             }
         }
         Message.Heartbeats whole = new Message.Heartbeats(List.copyOf(beats));

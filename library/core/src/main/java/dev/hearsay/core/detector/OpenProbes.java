@@ -3,7 +3,9 @@ package dev.hearsay.core.detector;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Counters;
 import dev.hearsay.core.Counters.Counter;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -15,10 +17,8 @@ final class OpenProbes {
      */
     static final int MAX_DOUBTS = 32;
 
-    /**
-     * The oldest probe, at the head of a linked list. There is usually one or none, so a search is cheaper than a map.
-     */
-    private @Nullable Probe first;
+    /** The oldest first. There is usually one or none, so a search is cheaper than a map. */
+    private final List<Probe> probes = new ArrayList<>(1);
 
     private final Counters counters;
     private int doubts;
@@ -42,34 +42,19 @@ final class OpenProbes {
         } else {
             counters.count(Counter.PROBES);
         }
-        Probe last = before(null);
-        if (last == null) {
-            first = probe;
-        } else {
-            last.next = probe;
-        }
+        probes.add(probe);
         return true;
     }
 
     /** Returns whether the probe counts towards {@link #MAX_DOUBTS}. Rounds and roll calls have their own bounds. */
     private static boolean isDoubt(Probe probe) {
-        return probe.reason() == Probe.Reason.DOUBT || probe.reason() == Probe.Reason.REMINDER;
-    }
-
-    /** Returns the predecessor of that probe, or the last probe for null; null if there is none. */
-    @SuppressWarnings("ReferenceEquality") // Each probe is one object.
-    private @Nullable Probe before(@Nullable Probe probe) {
-        Probe before = null;
-        for (Probe each = first; each != null && each != probe; each = each.next) {
-            before = each;
-        }
-        return before;
+        return probe.reason == Probe.Reason.DOUBT || probe.reason == Probe.Reason.REMINDER;
     }
 
     /** Returns the probe whose ping had that number; null if it has ended, or was none of ours. */
     @Nullable Probe find(int number) {
-        for (Probe probe = first; probe != null; probe = probe.next) {
-            if (probe.number() == number) {
+        for (Probe probe : probes) {
+            if (probe.number == number) {
                 return probe;
             }
         }
@@ -79,17 +64,9 @@ final class OpenProbes {
     /** Removes and returns the probe with that number; null if there is none. */
     @Nullable Probe end(int number) {
         Probe probe = find(number);
-        if (probe == null) {
-            return null;
-        }
-        Probe before = before(probe);
-        if (before == null) {
-            first = probe.next;
-        } else {
-            before.next = probe.next;
-        }
-        if (isDoubt(probe)) {
-            doubts--;
+        if (probe != null) {
+            probes.remove(probe);
+            doubts -= isDoubt(probe) ? 1 : 0;
         }
         return probe;
     }
@@ -99,9 +76,9 @@ final class OpenProbes {
      * none.
      */
     @Nullable Probe unaskedAt(Address address) {
-        for (Probe probe = first; probe != null; probe = probe.next) {
-            boolean asks = probe.reason() != Probe.Reason.REMINDER && !probe.helpersAsked();
-            if (asks && probe.target().address().equals(address)) {
+        for (Probe probe : probes) {
+            boolean asks = probe.reason != Probe.Reason.REMINDER && !probe.helpersAsked;
+            if (asks && probe.target.address().equals(address)) {
                 return probe;
             }
         }
@@ -111,9 +88,9 @@ final class OpenProbes {
     /** Returns a new set with the names of the members whose regular probe is in flight. */
     Set<String> turns() {
         Set<String> names = new HashSet<>();
-        for (Probe probe = first; probe != null; probe = probe.next) {
-            if (probe.reason() == Probe.Reason.ROUND) {
-                names.add(probe.target().name());
+        for (Probe probe : probes) {
+            if (probe.reason == Probe.Reason.ROUND) {
+                names.add(probe.target.name());
             }
         }
         return names;
@@ -124,9 +101,9 @@ final class OpenProbes {
      * block the last probe before a verdict.
      */
     private boolean redundant(Probe next) {
-        for (Probe probe = first; probe != null; probe = probe.next) {
-            boolean asThorough = probe.reason() == Probe.Reason.DOUBT || probe.reason() == next.reason();
-            if (asThorough && probe.target().name().equals(next.target().name())) {
+        for (Probe probe : probes) {
+            boolean asThorough = probe.reason == Probe.Reason.DOUBT || probe.reason == next.reason;
+            if (asThorough && probe.target.name().equals(next.target.name())) {
                 return true;
             }
         }

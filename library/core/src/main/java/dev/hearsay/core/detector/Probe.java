@@ -1,7 +1,6 @@
 package dev.hearsay.core.detector;
 
 import dev.hearsay.core.membership.Member;
-import org.jspecify.annotations.Nullable;
 
 /** A probe in flight: one dialogue with one member, from the ping to an answer or to the end of its time. */
 final class Probe {
@@ -17,25 +16,29 @@ final class Probe {
         ROLL_CALL
     }
 
-    private final Member target;
-    private final int number;
-    private final Reason reason;
+    /** The member probed, as it was known when the probe began. */
+    final Member target;
 
-    /** The next younger probe in flight; kept by {@link OpenProbes}. */
-    @Nullable Probe next;
+    /** The sequence number of its ping and of all answers. */
+    final int number;
 
-    private long begun;
-    private long due;
-    private long pingTime;
-    private boolean helpersAsked;
+    final Reason reason;
+    long begun;
+    long due;
+    long pingTime;
+
+    /** Whether the direct ping has timed out, after which an ack may come from a helper. */
+    boolean helpersAsked;
+
+    boolean streamOpened;
+    boolean refused;
+    long refusedAt;
+
     private int helpers;
     private int nacksExpected;
     private int nacksReceived;
     private boolean ripe;
-    private boolean streamOpened;
     private boolean brokenBefore;
-    private boolean refused;
-    private long refusedAt;
 
     /** Creates a probe whose ping is still to be sent. */
     Probe(Member target, int number, Reason reason, long now) {
@@ -58,42 +61,6 @@ final class Probe {
         pingTime = forPing;
     }
 
-    /** Returns the member probed, as it was known when the probe began. */
-    Member target() {
-        return target;
-    }
-
-    /** Returns the sequence number of its ping and of all answers. */
-    int number() {
-        return number;
-    }
-
-    Reason reason() {
-        return reason;
-    }
-
-    long begun() {
-        return begun;
-    }
-
-    long due() {
-        return due;
-    }
-
-    long pingTime() {
-        return pingTime;
-    }
-
-    /** Notes that the direct ping has timed out. */
-    void askHelpers() {
-        helpersAsked = true;
-    }
-
-    /** Returns whether {@link #askHelpers} was called, after which an ack may come from a helper. */
-    boolean helpersAsked() {
-        return helpersAsked;
-    }
-
     /** Counts a helper, and whether it will send a nack. */
     void expectHelper(boolean nack) {
         helpers++;
@@ -113,14 +80,6 @@ final class Probe {
         };
     }
 
-    void openStream() {
-        streamOpened = true;
-    }
-
-    boolean streamOpened() {
-        return streamOpened;
-    }
-
     /** Notes that the stream was closed without an answer. Returns whether that has happened before. */
     boolean broken() {
         boolean before = brokenBefore;
@@ -132,14 +91,6 @@ final class Probe {
     void refuse(long now) {
         refused = true;
         refusedAt = now;
-    }
-
-    long refusedAt() {
-        return refusedAt;
-    }
-
-    boolean refused() {
-        return refused;
     }
 
     /** Notes that the stream has had time to bring an answer. */

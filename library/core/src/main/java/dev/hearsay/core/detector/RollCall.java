@@ -92,9 +92,9 @@ final class RollCall {
 
     /** Notes that a probe has ended. After the last one, returns the members to ping next. */
     List<Member> onEnd(Probe probe, Predicate<Member> eligible, long now) {
-        awaited.remove(probe.target().name());
-        if (probe.silenceCounts() || probe.refused()) {
-            settle(probe.target());
+        awaited.remove(probe.target.name());
+        if (probe.silenceCounts() || probe.refused) {
+            settle(probe.target);
         }
         isLate |= node.health().isLate();
         return awaited.isEmpty() && present.size() < ANSWERS && !isLate ? call(eligible, now) : List.of();
