@@ -137,14 +137,6 @@ public final class Address {
 
     /** Returns the index of the first byte that counts: 12 for an IPv4-mapped address, otherwise 0. */
     private static int significant(byte[] ip) {
-        if (ip.length != 16 || ip[10] != -1 || ip[11] != -1) {
-            return 0;
-        }
-        for (int i = 0; i < 10; i++) {
-            if (ip[i] != 0) {
-                return 0;
-            }
-        }
-        return MAPPED_PREFIX;
+        return ip.length == 16 && IpText.isMapped(ip) ? MAPPED_PREFIX : 0;
     }
 }

@@ -85,7 +85,7 @@ public final class Config {
 
     /** Returns a builder that starts with the values of this configuration. */
     public ConfigBuilder toBuilder() {
-        return new ConfigBuilder(values);
+        return values.copy();
     }
 
     /** Nanoseconds; see {@link ConfigBuilder#protocolPeriod}. */

@@ -6,7 +6,7 @@ import static dev.hearsay.core.Bounds.range;
 import java.time.Duration;
 
 /** Collects the values of a {@link Config}; {@link #build()} checks them together. Not thread-safe. */
-public final class ConfigBuilder {
+public final class ConfigBuilder implements Cloneable {
     /** As many guard streams as a member accepts from others. */
     static final int MAX_GUARDS = 64;
 
@@ -45,39 +45,13 @@ public final class ConfigBuilder {
 
     ConfigBuilder() {}
 
-    ConfigBuilder(ConfigBuilder from) {
-        protocolPeriod = from.protocolPeriod;
-        probeTimeout = from.probeTimeout;
-        probeTimeoutFloor = from.probeTimeoutFloor;
-        indirectProbes = from.indirectProbes;
-        streamProbes = from.streamProbes;
-        guards = from.guards;
-        healthMax = from.healthMax;
-        measuredHealth = from.measuredHealth;
-        buddySystem = from.buddySystem;
-        suspicionMult = from.suspicionMult;
-        suspicionMaxMult = from.suspicionMaxMult;
-        confirmations = from.confirmations;
-        secondOpinions = from.secondOpinions;
-        goneTimeout = from.goneTimeout;
-        gossipInterval = from.gossipInterval;
-        forwardDelay = from.forwardDelay;
-        gossipFanout = from.gossipFanout;
-        gossipToTheDead = from.gossipToTheDead;
-        retransmitMult = from.retransmitMult;
-        packetBytes = from.packetBytes;
-        pushPullInterval = from.pushPullInterval;
-        streamTimeout = from.streamTimeout;
-        reconnectInterval = from.reconnectInterval;
-        reapFailedAfter = from.reapFailedAfter;
-        reapLeftAfter = from.reapLeftAfter;
-        leaveTimeout = from.leaveTimeout;
-        flapThreshold = from.flapThreshold;
-        flapReuse = from.flapReuse;
-        flapHalfLife = from.flapHalfLife;
-        flapMaxHold = from.flapMaxHold;
-        heartbeats = from.heartbeats;
-        maxMembers = from.maxMembers;
+    /** Returns an independent copy: every field is a number, a flag or immutable. */
+    ConfigBuilder copy() {
+        try {
+            return (ConfigBuilder) clone();
+        } catch (CloneNotSupportedException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     /**
@@ -403,6 +377,6 @@ public final class ConfigBuilder {
             throw new IllegalArgumentException("flapReuse " + flapReuse + " must be below flapThreshold "
                     + flapThreshold + ": a member is suppressed at flapThreshold and shown again at flapReuse");
         }
-        return new Config(new ConfigBuilder(this));
+        return new Config(copy());
     }
 }

@@ -41,7 +41,7 @@ public final class Coordinates {
         if (vivaldi == null || said == null) {
             return;
         }
-        if (vivaldi.observe(from.name(), said, nanos) != null) {
+        if (!vivaldi.observe(from.name(), said, nanos)) {
             counters.count(Counter.COORDINATES_REJECTED);
             return;
         }

@@ -2,7 +2,6 @@ package dev.hearsay.core.coordinate;
 
 import dev.hearsay.core.Prng;
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the coordinate of one node: each measured round trip pulls it towards the other's or pushes it away, like a
@@ -80,17 +79,13 @@ public final class Vivaldi {
      *
      * @param member its name
      * @param nanos the round trip
-     * @return why the observation was not taken, or null if it was
+     * @return false if the observation was not taken: the round trip is negative or longer than
+     *     {@link #MAX_ROUND_TRIP_NANOS}, or the other's coordinate has another number of dimensions, is not finite, has
+     *     a negative error or height, or is farther than {@link #FARTHEST}
      */
-    public @Nullable Rejection observe(String member, Coordinate other, long nanos) {
-        if (!own.compatible(other)) {
-            return Rejection.DIMENSIONS;
-        }
-        if (!believable(other)) {
-            return Rejection.COORDINATE;
-        }
-        if (nanos < 0 || nanos > MAX_ROUND_TRIP_NANOS) {
-            return Rejection.ROUND_TRIP;
+    public boolean observe(String member, Coordinate other, long nanos) {
+        if (!own.compatible(other) || !believable(other) || nanos < 0 || nanos > MAX_ROUND_TRIP_NANOS) {
+            return false;
         }
         double seconds = filter.median(member, nanos) / NANOS;
         spring(other, seconds);
@@ -103,7 +98,7 @@ public final class Vivaldi {
             // They are not finite either, and would spoil the next twenty.
             Arrays.fill(misses, 0);
         }
-        return null;
+        return true;
     }
 
     /** Forgets the round trips to a member. */
@@ -187,15 +182,5 @@ public final class Vivaldi {
             squares += part * part;
         }
         return Math.sqrt(squares);
-    }
-
-    /** Why an observation was not taken. */
-    public enum Rejection {
-        /** The other's coordinate has another number of dimensions. */
-        DIMENSIONS,
-        /** The other's coordinate is not finite, has a negative error or height, or is farther than {@link #FARTHEST}. */
-        COORDINATE,
-        /** The round trip is negative or longer than {@link #MAX_ROUND_TRIP_NANOS}. */
-        ROUND_TRIP
     }
 }

@@ -121,7 +121,7 @@ public final class Dissemination implements Rumors {
         put(news, new Update(new Subject(Kind.INTENT, node), intent, sizes.of(intent), false), false);
     }
 
-    @Override
+    /** Spreads a user event or a query. */
     public void spreadUpper(Message.Upper message) {
         put(
                 user,

@@ -41,12 +41,6 @@ public final class Gossip {
 
     private long tickedAt;
 
-    /** Gossips among members that announce no restarts. */
-    public Gossip(
-            String self, Config config, MemberTable table, Dissemination dissemination, Sizes sizes, Prng random) {
-        this(self, config, table, dissemination, sizes, Peers.PLAIN, random);
-    }
-
     public Gossip(
             String self,
             Config config,

@@ -104,11 +104,6 @@ public final class Waves implements Rumors {
     }
 
     @Override
-    public void spreadUpper(Message.Upper message) {
-        dissemination.spreadUpper(message);
-    }
-
-    @Override
     public void mail(Message.News news) {
         dissemination.mail(news);
     }

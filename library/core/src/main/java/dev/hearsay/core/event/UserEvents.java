@@ -9,7 +9,7 @@ import dev.hearsay.core.Message;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.Sizes;
-import dev.hearsay.core.membership.Rumors;
+import dev.hearsay.core.dissemination.Dissemination;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class UserEvents {
     private final SerfConfig config;
     private final Sizes sizes;
     private final IntSupplier longest;
-    private final Rumors rumors;
+    private final Dissemination dissemination;
     private final Counters counters;
 
     /** The events of each time from {@link #first} on, at that time modulo {@value #BUFFER}. Grows on demand: most nodes hear few events. */
@@ -55,11 +55,12 @@ public final class UserEvents {
      *
      * @param longest how many bytes of a message fit into a packet at the moment
      */
-    public UserEvents(SerfConfig config, Sizes sizes, IntSupplier longest, Rumors rumors, Counters counters) {
+    public UserEvents(
+            SerfConfig config, Sizes sizes, IntSupplier longest, Dissemination dissemination, Counters counters) {
         this.config = config;
         this.sizes = sizes;
         this.longest = longest;
-        this.rumors = rumors;
+        this.dissemination = dissemination;
         this.clock = new LamportClock(counters);
         this.counters = counters;
     }
@@ -162,7 +163,7 @@ public final class UserEvents {
             out.emit(new Event.UserEvent(event.time(), event.name(), event.payload(), event.coalesce()));
         }
         if (repeat) {
-            rumors.spreadUpper(event);
+            dissemination.spreadUpper(event);
         }
         while (bytes > MAX_BYTES) {
             forgetFirst();

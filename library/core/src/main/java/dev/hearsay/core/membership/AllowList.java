@@ -1,7 +1,7 @@
 package dev.hearsay.core.membership;
 
 import dev.hearsay.core.Address;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 
@@ -30,11 +30,7 @@ public final class AllowList {
      * @throws IllegalArgumentException naming the text and the rule that it breaks
      */
     public static AllowList of(Collection<String> cidrs) {
-        List<Prefix> prefixes = new ArrayList<>();
-        for (String cidr : cidrs) {
-            prefixes.add(parse(cidr));
-        }
-        return new AllowList(List.copyOf(prefixes));
+        return new AllowList(cidrs.stream().map(AllowList::parse).toList());
     }
 
     /** Returns whether the address lies in one of the networks; its port does not matter. */
@@ -64,14 +60,13 @@ public final class AllowList {
             throw bad(text, "the number of bits must be 0 to " + most);
         }
         int bits = Integer.parseInt(number);
-        for (int i = bits; i < most; i++) {
-            if ((ip[i / Byte.SIZE] >> (Byte.SIZE - 1 - i % Byte.SIZE) & 1) != 0) {
-                throw bad(
-                        text,
-                        "must have no bits set behind the first " + bits + ": write "
-                                + Address.of(masked(ip, bits), 0).host() + "/" + bits + " for the network, or "
-                                + text.substring(0, slash) + "/" + most + " for one address");
-            }
+        byte[] network = masked(ip, bits);
+        if (!Arrays.equals(network, ip)) {
+            throw bad(
+                    text,
+                    "must have no bits set behind the first " + bits + ": write "
+                            + Address.of(network, 0).host() + "/" + bits + " for the network, or "
+                            + text.substring(0, slash) + "/" + most + " for one address");
         }
         // A mapped prefix of fewer bits has some of ffff behind them, and is refused above.
         boolean mapped = most > MAPPED_BITS && bits >= MAPPED_BITS && IpText.isMapped(ip);
@@ -93,10 +88,6 @@ public final class AllowList {
     /** Returns the prefixes as they were written, with commas between them. */
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder();
-        for (Prefix prefix : prefixes) {
-            text.append(text.length() == 0 ? "" : ",").append(prefix.text);
-        }
-        return text.toString();
+        return String.join(",", prefixes.stream().map(Prefix::text).toList());
     }
 }

@@ -72,7 +72,7 @@ public final class IpText {
     }
 
     /** Returns whether those 16 bytes are an IPv4-mapped address. */
-    static boolean isMapped(byte[] ip) {
+    public static boolean isMapped(byte[] ip) {
         for (int i = 0; i < 12; i++) {
             if (ip[i] != (i < 10 ? 0 : -1)) {
                 return false;

@@ -412,14 +412,7 @@ public final class Membership {
                 onAlive(new Member(claim, false, now).toAlive(), Repeat.NEVER, false, now, out);
             }
             switch (claim.state()) {
-                case ALIVE ->
-                    onAlive(
-                            new Message.Alive(
-                                    claim.node(), claim.incarnation(), claim.address(), claim.meta(), claim.versions()),
-                            repeat,
-                            false,
-                            now,
-                            out);
+                case ALIVE -> onAlive(new Member(claim, false, now).toAlive(), repeat, false, now, out);
                 case LEFT ->
                     suspicions.onDead(new Message.Dead(claim.node(), claim.incarnation(), claim.node()), now, out);
                 case SUSPECT, DEAD -> suspicions.onListed(claim, now, out);

@@ -4,7 +4,6 @@ import dev.hearsay.core.Message;
 
 /** Takes what membership wants the other members to hear. Dissemination implements it. */
 public interface Rumors {
-
     /** Spreads news about a member; it replaces older news about the same member. */
     void spread(Message.News news);
 
@@ -29,7 +28,4 @@ public interface Rumors {
 
     /** Spreads an intent about a member; it replaces older intents about the same member. */
     void spreadIntent(String node, Message.Upper intent);
-
-    /** Spreads a user event or a query. */
-    void spreadUpper(Message.Upper message);
 }

@@ -8,12 +8,12 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.NodeDelegate;
 import dev.hearsay.core.Outbox;
+import dev.hearsay.core.dissemination.Dissemination;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.MemberTable;
 import dev.hearsay.core.membership.Membership;
 import dev.hearsay.core.membership.NodeContext;
-import dev.hearsay.core.membership.Rumors;
 import dev.hearsay.core.membership.Sampling;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -51,7 +51,7 @@ public final class Replies {
     private final QueryBuffer heard;
     private final Queries own;
     private final AnswerBudget budget;
-    private final Rumors rumors;
+    private final Dissemination dissemination;
 
     private final Map<QueryKey, Waiting> waiting = new LinkedHashMap<>();
 
@@ -70,7 +70,7 @@ public final class Replies {
             QueryBuffer heard,
             Queries own,
             AnswerBudget budget,
-            Rumors rumors) {
+            Dissemination dissemination) {
         this.node = node;
         this.table = node.table();
         this.membership = membership;
@@ -78,7 +78,7 @@ public final class Replies {
         this.heard = heard;
         this.own = own;
         this.budget = budget;
-        this.rumors = rumors;
+        this.dissemination = dissemination;
     }
 
     /** Handles a query from any member, including this node. New queries are repeated whether they match or not. */
@@ -87,7 +87,7 @@ public final class Replies {
             return;
         }
         if (query.repeat()) {
-            rumors.spreadUpper(query);
+            dissemination.spreadUpper(query);
         }
         if (!delegate.matches(query.filters(), membership.self())) {
             return;
@@ -201,11 +201,7 @@ public final class Replies {
         if (named != null && named.address().equals(address)) {
             return named;
         }
-        for (int i = 0; i < table.live(); i++) {
-            if (table.at(i).address().equals(address)) {
-                return table.at(i);
-            }
-        }
-        return null;
+        Member there = table.find(address);
+        return there != null && there.state().live() ? there : null;
     }
 }

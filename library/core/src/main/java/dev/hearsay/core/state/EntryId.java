@@ -1,6 +1,7 @@
 package dev.hearsay.core.state;
 
 import dev.hearsay.core.Bytes;
+import dev.hearsay.core.BytesAccess;
 import dev.hearsay.core.Fnv;
 import dev.hearsay.core.Prng;
 import java.util.Arrays;
@@ -93,20 +94,20 @@ public final class EntryId implements Comparable<EntryId> {
             order = collection.compareTo(other.collection);
         }
         if (order == 0) {
-            order = compareKey(other.key);
+            order = compare(key, other.key);
         }
         return order == 0 ? Long.compareUnsigned(owner, other.owner) : order;
     }
 
     /** The lab runs this code in a browser, and TeaVM lacks {@code Arrays.compareUnsigned}. */
-    private int compareKey(byte[] other) {
-        int common = Math.min(key.length, other.length);
+    private static int compare(byte[] left, byte[] right) {
+        int common = Math.min(left.length, right.length);
         for (int i = 0; i < common; i++) {
-            if (key[i] != other[i]) {
-                return (key[i] & 0xFF) - (other[i] & 0xFF);
+            if (left[i] != right[i]) {
+                return (left[i] & 0xFF) - (right[i] & 0xFF);
             }
         }
-        return key.length - other.length;
+        return left.length - right.length;
     }
 
     /** Returns the least possible id of a collection. */
@@ -132,13 +133,6 @@ public final class EntryId implements Comparable<EntryId> {
 
     /** Orders by unsigned bytes. */
     public static int compare(Bytes left, Bytes right) {
-        int common = Math.min(left.length(), right.length());
-        for (int i = 0; i < common; i++) {
-            int order = Integer.compare(left.at(i) & 0xFF, right.at(i) & 0xFF);
-            if (order != 0) {
-                return order;
-            }
-        }
-        return Integer.compare(left.length(), right.length());
+        return compare(BytesAccess.array(left), BytesAccess.array(right));
     }
 }

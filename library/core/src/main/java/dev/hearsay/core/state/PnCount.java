@@ -1,6 +1,8 @@
 package dev.hearsay.core.state;
 
 import dev.hearsay.core.Bytes;
+import dev.hearsay.core.BytesAccess;
+import java.nio.ByteBuffer;
 
 /**
  * The count of one of a counter's entries. It is stored as two big-endian numbers of eight bytes.
@@ -15,7 +17,8 @@ public record PnCount(long added, long taken) {
 
     /** Decodes a value. One of the wrong length counts as zero. */
     public static PnCount of(Bytes value) {
-        return value.length() == BYTES ? new PnCount(read(value, 0), read(value, Long.BYTES)) : NOTHING;
+        ByteBuffer in = ByteBuffer.wrap(BytesAccess.array(value));
+        return value.length() == BYTES ? new PnCount(in.getLong(), in.getLong()) : NOTHING;
     }
 
     public long value() {
@@ -44,20 +47,7 @@ public record PnCount(long added, long taken) {
     }
 
     public Bytes bytes() {
-        byte[] bytes = new byte[BYTES];
-        for (int i = 0; i < Long.BYTES; i++) {
-            int shift = (Long.BYTES - 1 - i) * Byte.SIZE;
-            bytes[i] = (byte) (added >>> shift);
-            bytes[Long.BYTES + i] = (byte) (taken >>> shift);
-        }
-        return Bytes.adopt(bytes);
-    }
-
-    private static long read(Bytes value, int at) {
-        long number = 0;
-        for (int i = 0; i < Long.BYTES; i++) {
-            number = number << Byte.SIZE | (value.at(at + i) & 0xFF);
-        }
-        return number;
+        return Bytes.adopt(
+                ByteBuffer.allocate(BYTES).putLong(added).putLong(taken).array());
     }
 }

@@ -1,7 +1,6 @@
 package dev.hearsay.core.state;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableMap;
@@ -59,7 +58,8 @@ public record RestorePlan(List<Entry> written, List<Entry> ended, Set<String> in
             Entry saved, NavigableMap<EntryId, Entry> state, Write.Restore restore, long wallMillis) {
         EntryId id = saved.id();
         if (!restore.overwrite() && id.kind() != StateKind.COUNTER) {
-            return noneHolds(Views.key(state, id.kind(), id.collection(), id.key()), wallMillis);
+            return Views.key(state, id.kind(), id.collection(), id.key()).stream()
+                    .noneMatch(entry -> entry.holds(wallMillis));
         }
         Entry known = state.get(id);
         if (known == null || !known.holds(wallMillis)) {
@@ -72,15 +72,6 @@ public record RestorePlan(List<Entry> written, List<Entry> ended, Set<String> in
                     : !share.equals(restored(share, known, saved, restore));
         }
         return known.expires() != saved.expires() || !known.value().equals(saved.value());
-    }
-
-    private static boolean noneHolds(Collection<Entry> entries, long wallMillis) {
-        for (Entry entry : entries) {
-            if (entry.holds(wallMillis)) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /**

@@ -4,7 +4,6 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.WorkBudget.Work;
-import dev.hearsay.core.membership.MemberTable;
 import dev.hearsay.core.membership.Membership;
 import dev.hearsay.core.membership.NodeContext;
 
@@ -51,7 +50,7 @@ public final class Pingers {
         boolean doubtful = isWatching()
                 && membership.mergeRule().hasSeeds()
                 && node.table().find(news.node()) == null
-                && !isListed(from);
+                && node.table().find(from) == null;
         if (doubtful && takesTurn(news.address(), now)) {
             antiEntropy.joinAfterRumor(JOIN, news.address(), out);
         }
@@ -66,7 +65,7 @@ public final class Pingers {
     private boolean takesTurn(Address stranger, long now) {
         boolean allowed = isWatching()
                 && (!hasTried || now - triedAt >= node.config().protocolPeriodNanos())
-                && !isListed(stranger)
+                && node.table().find(stranger) == null
                 && node.admission().reaches(stranger)
                 && node.affords(Work.EXTRA_JOIN, now);
         if (allowed) {
@@ -74,15 +73,5 @@ public final class Pingers {
             triedAt = now;
         }
         return allowed;
-    }
-
-    private boolean isListed(Address address) {
-        MemberTable table = node.table();
-        for (int i = 0; i < table.size(); i++) {
-            if (table.at(i).address().equals(address)) {
-                return true;
-            }
-        }
-        return false;
     }
 }

@@ -3,11 +3,9 @@ package dev.hearsay.core.coordinate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Prng;
-import dev.hearsay.core.coordinate.Vivaldi.Rejection;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -34,7 +32,7 @@ class VivaldiTest {
     @Test
     void oneObservationMovesAQuarterOfHalfTheWay() {
         // Both equally unsure: weight 1/2. Distance 20 µs, measured 100 ms: 0.25 × 0.5 × 99.98 ms.
-        assertNull(vivaldi.observe("a", Coordinate.ORIGIN, 100 * UNIT));
+        assertTrue(vivaldi.observe("a", Coordinate.ORIGIN, 100 * UNIT));
         assertEquals(0.0124975, length(vivaldi.own()), 1e-6);
         assertEquals(1.5 * (1 - 0.125) + 0.125 * 0.9998, vivaldi.own().error(), 1e-9);
         // One miss of twenty, half of it ours: (100 ms - raw distance) / 40.
@@ -70,18 +68,18 @@ class VivaldiTest {
         vivaldi.observe("a", Coordinate.ORIGIN, 100 * UNIT);
         Coordinate before = vivaldi.own();
         double[] far = {0, 0, 0, 0, 0, 0, 0, 101};
-        assertEquals(Rejection.DIMENSIONS, observe(new double[2], 1, 0, 0, UNIT));
-        assertEquals(Rejection.COORDINATE, observe(new double[8], Double.NaN, 0, 0, UNIT));
-        assertEquals(Rejection.COORDINATE, observe(new double[8], 1, Double.NEGATIVE_INFINITY, 0, UNIT));
-        assertEquals(Rejection.COORDINATE, observe(new double[8], -0.1, 0, 0, UNIT));
-        assertEquals(Rejection.COORDINATE, observe(new double[8], 1, 0, -0.1, UNIT));
-        assertEquals(Rejection.COORDINATE, observe(new double[8], 1, -101, 0, UNIT));
-        assertEquals(Rejection.COORDINATE, observe(far, 1, 0, 0, UNIT));
-        assertEquals(Rejection.ROUND_TRIP, observe(new double[8], 1, 0, 0, -1));
-        assertEquals(Rejection.ROUND_TRIP, observe(new double[8], 1, 0, 0, Vivaldi.MAX_ROUND_TRIP_NANOS + 1));
+        assertFalse(observe(new double[2], 1, 0, 0, UNIT));
+        assertFalse(observe(new double[8], Double.NaN, 0, 0, UNIT));
+        assertFalse(observe(new double[8], 1, Double.NEGATIVE_INFINITY, 0, UNIT));
+        assertFalse(observe(new double[8], -0.1, 0, 0, UNIT));
+        assertFalse(observe(new double[8], 1, 0, -0.1, UNIT));
+        assertFalse(observe(new double[8], 1, -101, 0, UNIT));
+        assertFalse(observe(far, 1, 0, 0, UNIT));
+        assertFalse(observe(new double[8], 1, 0, 0, -1));
+        assertFalse(observe(new double[8], 1, 0, 0, Vivaldi.MAX_ROUND_TRIP_NANOS + 1));
         assertEquals(before, vivaldi.own());
-        assertNull(observe(new double[8], 1, 0, 0, Vivaldi.MAX_ROUND_TRIP_NANOS));
-        assertNull(observe(new double[8], 1, 0, 0, 0));
+        assertTrue(observe(new double[8], 1, 0, 0, Vivaldi.MAX_ROUND_TRIP_NANOS));
+        assertTrue(observe(new double[8], 1, 0, 0, 0));
         assertEquals(0, vivaldi.resets());
     }
 
@@ -89,10 +87,10 @@ class VivaldiTest {
     void numbersThatAreNotFiniteEndAtTheOrigin() {
         double[] edge = {Double.MAX_VALUE, 0, 0, 0, 0, 0, 0, 0};
         Vivaldi lost = new Vivaldi(new Prng(7), Coordinate.of(edge, 1.5, 0, 1e-5));
-        assertNull(lost.observe("a", Coordinate.ORIGIN, UNIT));
+        assertTrue(lost.observe("a", Coordinate.ORIGIN, UNIT));
         assertEquals(1, lost.resets());
         assertEquals(Coordinate.ORIGIN, lost.own());
-        assertNull(lost.observe("a", Coordinate.ORIGIN, UNIT));
+        assertTrue(lost.observe("a", Coordinate.ORIGIN, UNIT));
         assertEquals(1, lost.resets());
     }
 
@@ -133,7 +131,7 @@ class VivaldiTest {
             double height = FAR / 4 * chance.below(2);
             double adjustment = (chance.below(3) - 1) * FAR / 4;
             double error = chance.below(2) * 1e-9;
-            assertNull(node.observe("node-" + chance.below(4), Coordinate.of(place, error, adjustment, height), time));
+            assertTrue(node.observe("node-" + chance.below(4), Coordinate.of(place, error, adjustment, height), time));
             assertTrue(node.own().valid(), node.own()::toString);
             assertFalse(node.own().error() > Coordinate.MAX_ERROR, node.own()::toString);
             assertTrue(length(node.own()) <= Vivaldi.FARTHEST, node.own()::toString);
@@ -141,7 +139,7 @@ class VivaldiTest {
         assertEquals(0, node.resets());
     }
 
-    private Rejection observe(double[] place, double error, double adjustment, double height, long nanos) {
+    private boolean observe(double[] place, double error, double adjustment, double height, long nanos) {
         return vivaldi.observe("b", Coordinate.of(place, error, adjustment, height), nanos);
     }
 

@@ -9,8 +9,8 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.Sizes;
 import dev.hearsay.core.Timer;
+import dev.hearsay.core.dissemination.Dissemination;
 import dev.hearsay.core.event.UserEvents;
-import dev.hearsay.core.membership.Rumors;
 import java.util.function.IntSupplier;
 
 /**
@@ -45,7 +45,6 @@ interface Nodes {
             IntSupplier longest,
             Counters counters,
             Message.UserEvent rumor) {
-
         private static final long STEP = 0x9E3779B97F4A7C15L;
         private static final SerfConfig SERF = SerfConfig.DEFAULTS.withUserEventBytes(SerfConfig.MAX_USER_EVENT_BYTES);
 
@@ -54,8 +53,8 @@ interface Nodes {
             return Prng.mix(seed ^ Prng.mix((node + 1) * STEP));
         }
 
-        UserEvents events(Rumors rumors) {
-            return new UserEvents(SERF, sizes, longest, rumors, counters);
+        UserEvents events(Dissemination dissemination) {
+            return new UserEvents(SERF, sizes, longest, dissemination, counters);
         }
 
         /** Fires the rumor. The node's event equals it, because it is the first that anybody fires. */

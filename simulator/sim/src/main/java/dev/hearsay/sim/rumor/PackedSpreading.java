@@ -9,6 +9,7 @@ import dev.hearsay.core.dissemination.Dissemination;
 import dev.hearsay.core.dissemination.Forwarding;
 import dev.hearsay.core.dissemination.Gossip;
 import dev.hearsay.core.membership.MemberTable;
+import dev.hearsay.core.membership.Peers;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +66,7 @@ final class PackedSpreading {
 
     private void turnTo(String self, Prng its) {
         random = its;
-        gossip = new Gossip(self, config, table, dissemination, sizes, its);
+        gossip = new Gossip(self, config, table, dissemination, sizes, Peers.PLAIN, its);
     }
 
     /** Saves the loaded node's state. Returns whether it still spreads the event. */

@@ -22,6 +22,7 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.MemberTable;
+import dev.hearsay.core.membership.Peers;
 import dev.hearsay.wire.MemberlistSizes;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +83,7 @@ class PackedSpreadingTest {
 
         Plain(int node, MemberTable table) {
             dissemination = new Dissemination(CONFIG, table, SIZES, new Counters());
-            gossip = new Gossip("m" + node, CONFIG, table, dissemination, SIZES, new Prng(node));
+            gossip = new Gossip("m" + node, CONFIG, table, dissemination, SIZES, Peers.PLAIN, new Prng(node));
             forwarding = new Forwarding(CONFIG, dissemination, gossip);
         }
     }

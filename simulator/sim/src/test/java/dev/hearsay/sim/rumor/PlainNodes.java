@@ -9,6 +9,7 @@ import dev.hearsay.core.dissemination.Dissemination;
 import dev.hearsay.core.dissemination.Forwarding;
 import dev.hearsay.core.dissemination.Gossip;
 import dev.hearsay.core.event.UserEvents;
+import dev.hearsay.core.membership.Peers;
 
 /**
  * The nodes as objects, each wired as {@link dev.hearsay.core.Node} does it: the form to read. Two kilobytes a node, and
@@ -83,7 +84,7 @@ final class PlainNodes implements Nodes {
             String name = shared.table().name(index);
             Prng random = new Prng(shared.seedOf(index));
             dissemination = new Dissemination(config, shared.table(), shared.sizes(), shared.counters());
-            gossip = new Gossip(name, config, shared.table(), dissemination, shared.sizes(), random);
+            gossip = new Gossip(name, config, shared.table(), dissemination, shared.sizes(), Peers.PLAIN, random);
             forwarding = new Forwarding(config, dissemination, gossip);
             events = shared.events(dissemination);
         }

@@ -139,10 +139,7 @@ final class HotQueue {
     private void turn() {
         if (byWriter.size() > 1) {
             long first = byWriter.keySet().iterator().next();
-            Deque<HotEntry> queue = byWriter.remove(first);
-            if (queue != null) {
-                byWriter.put(first, queue);
-            }
+            byWriter.put(first, byWriter.remove(first));
         }
     }
 
