@@ -74,29 +74,26 @@ record NodeResources(
     /** Releases everything after a failed start. Returns when ports and files are free and threads have ended. */
     void abandon() {
         close(sockets, snapshot, store);
-        try {
-            awaitThreads(runtime.release());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        awaitThreads(runtime.release());
     }
 
     /** Releases the threads, once ports and files are free. Completes when those that no other node needs have ended. */
     CompletableFuture<Void> release() {
         boolean last = runtime.release();
-        CompletableFuture<Void> ended = new CompletableFuture<>();
-        if (last || workers.any()) {
-            TrackedThreads.afterwards(() -> awaitThreads(last), () -> ended.complete(null));
-        } else {
-            ended.complete(null);
-        }
-        return ended;
+        // The JVM's common pool waits, so that all of our threads can end meanwhile.
+        return last || workers.any()
+                ? CompletableFuture.runAsync(() -> awaitThreads(last))
+                : CompletableFuture.completedFuture(null);
     }
 
-    private void awaitThreads(boolean last) throws InterruptedException {
-        workers.join(HearsayRuntime.END_MILLIS);
-        if (last && !TrackedThreads.isNodes()) {
-            runtime.awaitEnd();
+    private void awaitThreads(boolean last) {
+        try {
+            workers.join(HearsayRuntime.END_MILLIS);
+            if (last && !TrackedThreads.isNodes()) {
+                runtime.awaitEnd();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.hearsay.net;
 
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
 
 /**
  * Limits the concurrent push/pulls of one event loop. The others wait in order.
@@ -16,19 +17,16 @@ final class PushPullQueue {
     /** How many push/pulls the nodes of one loop may have begun at once. A guess. */
     static final int AT_ONCE = 16;
 
-    private final Queue<PushPull> waiting = new ArrayDeque<>();
+    private final Queue<BooleanSupplier> waiting = new ArrayDeque<>();
     private int underWay;
 
-    /** A push/pull that waits for its turn. */
-    @FunctionalInterface
-    interface PushPull {
-        /** Begins it, and {@link PushPullQueue#done} follows later. Returns false instead if it is no longer wanted. */
-        boolean begin();
-    }
-
-    /** Begins a push/pull at once, or when its turn comes. */
-    void add(PushPull next) {
-        waiting.add(next);
+    /**
+     * Begins a push/pull at once, or when its turn comes.
+     *
+     * @param begin returns false if it is no longer wanted; otherwise {@link #done} follows later
+     */
+    void add(BooleanSupplier begin) {
+        waiting.add(begin);
         beginNext();
     }
 
@@ -42,7 +40,7 @@ final class PushPullQueue {
         while (underWay < AT_ONCE && !waiting.isEmpty()) {
             // Counted before it begins: it may be done at once.
             underWay++;
-            if (!waiting.remove().begin()) {
+            if (!waiting.remove().getAsBoolean()) {
                 underWay--;
             }
         }

@@ -5,12 +5,12 @@ import dev.hearsay.net.dns.DnsLookup;
 import dev.hearsay.node.join.Seed;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Turns a seed into addresses. An IP literal stands for itself, a DNS name for all its A and AAAA records, and
@@ -83,22 +83,7 @@ final class SeedResolver {
 
     private CompletableFuture<List<Address>> services(DnsLookup lookup, Seed seed) {
         return lookup.services(seed.host())
-                .thenComposeAsync(
-                        services -> {
-                            List<CompletableFuture<List<Address>>> each = new ArrayList<>();
-                            for (DnsLookup.Service service : services) {
-                                if (each.size() < MAX_ADDRESSES_PER_SEED) {
-                                    each.add(lookup.addresses(service.target())
-                                            .thenApply(found -> addresses(found, service.port()))
-                                            .exceptionally(unknown -> List.of()));
-                                }
-                            }
-                            return CompletableFuture.allOf(each.toArray(new CompletableFuture<?>[0]))
-                                    .thenApply(all -> first(each.stream()
-                                            .flatMap(found -> found.join().stream())
-                                            .toList()));
-                        },
-                        threads)
+                .thenComposeAsync(services -> addressesOf(lookup, services), threads)
                 .handle((found, failure) -> {
                     if (found == null || found.isEmpty()) {
                         throw unresolved(
@@ -110,6 +95,17 @@ final class SeedResolver {
                 });
     }
 
+    private static CompletableFuture<List<Address>> addressesOf(DnsLookup lookup, List<DnsLookup.Service> services) {
+        List<CompletableFuture<List<Address>>> each = services.stream()
+                .limit(MAX_ADDRESSES_PER_SEED)
+                .map(service -> lookup.addresses(service.target())
+                        .thenApply(found -> addresses(found, service.port()))
+                        .exceptionally(unknown -> List.of()))
+                .toList();
+        return CompletableFuture.allOf(each.toArray(new CompletableFuture<?>[0]))
+                .thenApply(all -> first(each.stream().flatMap(found -> found.join().stream())));
+    }
+
     private static List<Address> askSystem(DnsLookup lookup, Seed seed) {
         try {
             return addresses(Arrays.asList(InetAddress.getAllByName(seed.host())), seed.port());
@@ -119,12 +115,10 @@ final class SeedResolver {
     }
 
     private static List<Address> addresses(List<InetAddress> found, int port) {
-        return first(found.stream()
-                .map(address -> Address.of(address.getAddress(), port))
-                .toList());
+        return first(found.stream().map(address -> Address.of(address.getAddress(), port)));
     }
 
-    private static List<Address> first(List<Address> found) {
-        return found.stream().distinct().limit(MAX_ADDRESSES_PER_SEED).toList();
+    private static List<Address> first(Stream<Address> found) {
+        return found.distinct().limit(MAX_ADDRESSES_PER_SEED).toList();
     }
 }

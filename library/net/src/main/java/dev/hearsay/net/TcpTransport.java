@@ -6,6 +6,7 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.detector.TcpPeers;
+import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberTable;
 import dev.hearsay.net.tls.TlsGate;
 import dev.hearsay.node.runtime.ConditionKind;
@@ -100,12 +101,8 @@ final class TcpTransport {
         if (!mixed) {
             return true;
         }
-        for (int i = 0; i < members.size(); i++) {
-            if (members.at(i).address().equals(to)) {
-                return Trailer.acceptsTcp(members.at(i).meta());
-            }
-        }
-        return accepted.containsValue(to);
+        Member member = members.find(to);
+        return member == null ? accepted.containsValue(to) : Trailer.acceptsTcp(member.meta());
     }
 
     /** Sends a message, whose encoding is the packet. */

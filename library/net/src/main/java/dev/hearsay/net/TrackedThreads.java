@@ -3,7 +3,6 @@ package dev.hearsay.net;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -74,23 +73,5 @@ final class TrackedThreads {
         NodeThread(ThreadGroup group, Runnable work, String name) {
             super(group, work, name);
         }
-    }
-
-    /** Something that waits for threads to end. */
-    @FunctionalInterface
-    interface Wait {
-        void run() throws InterruptedException;
-    }
-
-    /** Waits and then runs the action, on the JVM's common pool, so that all of our threads can end meanwhile. */
-    static void afterwards(Wait wait, Runnable next) {
-        var _ = CompletableFuture.runAsync(() -> {
-            try {
-                wait.run();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-            next.run();
-        });
     }
 }

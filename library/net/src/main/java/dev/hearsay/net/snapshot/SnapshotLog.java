@@ -42,7 +42,7 @@ final class SnapshotLog implements AutoCloseable {
     /** Opens the file, or makes an empty one. */
     SnapshotLog(Path path) throws IOException {
         boolean there = Files.exists(path);
-        channel = open(path);
+        channel = PrivateFiles.open(path);
         // A compact copy must replace a symbolic link's target, and not the link.
         file = path.toRealPath();
         next = file.resolveSibling(file.getFileName() + ".compact");
@@ -90,7 +90,7 @@ final class SnapshotLog implements AutoCloseable {
         FileChannel unused = null;
         try {
             Files.deleteIfExists(next);
-            FileChannel fresh = open(next);
+            FileChannel fresh = PrivateFiles.open(next);
             unused = fresh;
             write(fresh, bytes, 0);
             fresh.force(true);
@@ -155,10 +155,6 @@ final class SnapshotLog implements AutoCloseable {
                 // Its content is in another file, or was not wanted.
             }
         }
-    }
-
-    private static FileChannel open(Path path) throws IOException {
-        return PrivateFiles.open(path);
     }
 
     private static void write(FileChannel to, byte[] bytes, long position) throws IOException {

@@ -255,11 +255,7 @@ final class SnapshotReader {
 
     /** Returns a short piece for the log, without terminal control characters. */
     private static String excerpt(String text) {
-        StringBuilder shown = new StringBuilder("'");
-        for (int i = 0; i < Math.min(text.length(), 60); i++) {
-            char c = text.charAt(i);
-            shown.append(Character.isISOControl(c) ? '?' : c);
-        }
-        return shown.append(text.length() > 60 ? "...'" : "'").toString();
+        String start = text.length() > 60 ? text.substring(0, 60) + "..." : text;
+        return "'" + start.replaceAll("\\p{Cc}", "?") + "'";
     }
 }

@@ -68,12 +68,7 @@ public final class StoreWriter implements StateStore {
     private volatile long bytes;
     private long roomCheckedAt = System.nanoTime();
 
-    /** Writes to a store that is no file. */
-    StoreWriter(String name, EntryStore store, Kept kept) {
-        this(name, store, kept, new StoreConditions(name, null, () -> false, ""));
-    }
-
-    private StoreWriter(String name, EntryStore store, Kept kept, StoreConditions conditions) {
+    StoreWriter(String name, EntryStore store, Kept kept, StoreConditions conditions) {
         this.name = name;
         this.store = store;
         this.kept = kept;

@@ -91,7 +91,7 @@ class StoreWriterTest {
     }
 
     private final SlowDisk disk = new SlowDisk();
-    private final StoreWriter writer = new StoreWriter("test", disk, new Kept(List.of(), Marks.NONE, 0));
+    private final StoreWriter writer = writerWithoutFile("test");
 
     private static Entry entry(long stamp) {
         return Entry.of(ID, stamp, 1, 0, Bytes.EMPTY);
@@ -163,7 +163,7 @@ class StoreWriterTest {
         disk.missingBytes = 1;
         disk.broken = true;
         disk.allowed.release(10);
-        StoreWriter tight = new StoreWriter("tight", disk, new Kept(List.of(), Marks.NONE, 0));
+        StoreWriter tight = writerWithoutFile("tight");
         ConditionList conditions = new ConditionList("test", System::nanoTime);
         tight.reportTo(conditions, death -> {});
         assertTrue(conditions.has(ConditionKind.STORE_NEARLY_FULL));
@@ -283,5 +283,10 @@ class StoreWriterTest {
             writer.whenKept(failure -> {});
         }
         assertThrows(StoreOverrun.class, writer::admit);
+    }
+
+    private StoreWriter writerWithoutFile(String name) {
+        return new StoreWriter(
+                name, disk, new Kept(List.of(), Marks.NONE, 0), new StoreConditions(name, null, () -> false, ""));
     }
 }
