@@ -3,7 +3,6 @@ package dev.hearsay.node.lease;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.text.ControlCharacters;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,47 +10,29 @@ import org.slf4j.LoggerFactory;
  * Runs a job whenever this member holds a lease or claim, which is released only when the job has returned. A member that
  * {@linkplain NodeJobOffers stands back} neither bids nor leads. On the loop.
  */
-final class Leader implements Contender {
+final class Leader extends Contender {
     private static final Logger log = LoggerFactory.getLogger(Leader.class);
 
     /** The pause after a job, which lets others have a turn and keeps a failing job from spinning. */
     private static final long REST = Time.SECOND;
 
-    private final FeatureContext context;
-    private final String name;
-    private final JobRun.Body job;
-    private final Bid bid;
-    private final NodeJobOffers.Offer offer;
-    private final CompletableFuture<Void> done = new CompletableFuture<>();
-
-    /** Set while this member waits for the lease or holds it. */
-    private @Nullable Runnable withdraw;
-
-    /** Set while this member holds the lease. */
-    private @Nullable JobRun running;
-
     private boolean resting;
-    private boolean resigned;
 
-    Leader(FeatureContext context, String name, JobRun.Body job, Bid bid, NodeJobOffers.Offer offer) {
-        this.context = context;
-        this.name = name;
-        this.job = job;
-        this.bid = bid;
-        this.offer = offer;
+    Leader(FeatureContext context, LeaseDriver driver, LockCall call, JobRun.Body job) {
+        super(context, driver, "lead", call, job);
     }
 
     /** Is called again after each rest, and whenever the members or their offers change. */
     @Override
-    public void compete() {
+    void compete() {
         if (resigned || resting || context.lifecycle().phase().departing()) {
             return;
         }
         offer.open(this::compete);
         if (offer.standsBack()) {
             standBack();
-        } else if (withdraw == null) {
-            withdraw = bid.place(this);
+        } else {
+            bid();
         }
     }
 
@@ -68,15 +49,9 @@ final class Leader implements Contender {
     }
 
     @Override
-    public CompletableFuture<Void> resign() {
-        resigned = true;
-        offer.close();
-        if (running == null) {
-            release();
-            done.complete(null);
-        } else {
-            running.interrupt();
-        }
+    CompletableFuture<Void> resign() {
+        CompletableFuture<Void> done = super.resign();
+        onLost();
         return done;
     }
 
@@ -87,40 +62,21 @@ final class Leader implements Contender {
     }
 
     @Override
-    public void onLost() {
-        if (running != null) {
-            running.interrupt();
-        }
-    }
-
-    @Override
     public void onFailed(RuntimeException failure) {
         context.callbacks().failures().failed("lease '" + name + "'", failure);
         context.loop().command(this::rest);
     }
 
     private void rest() {
-        if (running != null) {
-            running.close();
-        }
-        running = null;
         release();
-        if (resigned) {
-            done.complete(null);
-            return;
+        if (!resigned) {
+            resting = true;
+            context.loop().schedule(this::wake, REST);
         }
-        resting = true;
-        Runnable wake = () -> {
-            resting = false;
-            compete();
-        };
-        context.loop().schedule(wake, REST);
     }
 
-    private void release() {
-        if (withdraw != null) {
-            withdraw.run();
-            withdraw = null;
-        }
+    private void wake() {
+        resting = false;
+        compete();
     }
 }

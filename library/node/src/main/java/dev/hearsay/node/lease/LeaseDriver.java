@@ -57,19 +57,13 @@ final class LeaseDriver {
     }
 
     private static final class Request {
-        final List<String> names;
+        final LockCall call;
         final Requester requester;
 
         @Nullable Handle handle;
 
-        boolean lease;
-        boolean waits;
-
         /** Whether it has been taken from the protocol for a moment. */
         boolean yields;
-
-        /** Gives the request to the protocol. */
-        Runnable ask = () -> {};
 
         Acquisition acquisition = new Acquisition(0);
         long patience = FIRST_PATIENCE;
@@ -78,13 +72,17 @@ final class LeaseDriver {
         /** Set between the win and the grant. It makes the handle, or returns null while this member lacks state. */
         @Nullable Supplier<@Nullable Handle> won;
 
-        Request(List<String> names, Requester requester) {
-            this.names = names;
+        Request(LockCall call, Requester requester) {
+            this.call = call;
             this.requester = requester;
         }
 
         boolean waitsBehind(Request first) {
-            return waits && handle == null && won == null && lease == first.lease && names.equals(first.names);
+            return call.waits()
+                    && handle == null
+                    && won == null
+                    && call.isLease() == first.call.isLease()
+                    && call.names().equals(first.call.names());
         }
 
         void endAcquisition() {
@@ -105,7 +103,7 @@ final class LeaseDriver {
     private final Output releasing = new Output(true);
     private final Map<Long, Request> requests = new LinkedHashMap<>();
     private final Map<Long, Consumer<LeaseStatus>> surveys = new HashMap<>();
-    private final NestedHolds nested;
+    final NestedHolds nested;
     private @Nullable LeaseProtocol protocol;
     private @Nullable Visibility visibility;
     private @Nullable LeaseLinks links;
@@ -155,29 +153,18 @@ final class LeaseDriver {
         return lastId.incrementAndGet();
     }
 
-    /** Notes who hears the outcome of a request. Nobody is asked yet. */
-    void open(long id, List<String> names, Requester requester) {
-        requests.put(id, new Request(names, requester));
+    /** Asks for a lease or claim, and tells the requester the outcome. */
+    void request(long id, LockCall call, Requester requester) {
+        requests.put(id, new Request(call, requester));
+        ask(id, call);
     }
 
-    void askForLease(long id, String name, long term, boolean waits) {
-        ask(id, true, waits, () -> protocol().candidate.request(id, name, term, waits, now(), out));
-    }
-
-    void askForClaim(long id, List<String> names, boolean waits) {
-        ask(id, false, waits, () -> protocol().claimant.request(id, names, waits, now(), out));
-    }
-
-    private void ask(long id, boolean lease, boolean waits, Runnable ask) {
-        Request request = requireNonNull(requests.get(id));
-        request.lease = lease;
-        request.waits = waits;
-        request.ask = ask;
-        ask.run();
-    }
-
-    NestedHolds nestedHolds() {
-        return nested;
+    private void ask(long id, LockCall call) {
+        if (call.isLease()) {
+            protocol().candidate.request(id, call.names().getFirst(), call.termNanos(), call.waits(), now(), out);
+        } else {
+            protocol().claimant.request(id, call.names(), call.waits(), now(), out);
+        }
     }
 
     long nanosUntilVoting() {
@@ -306,14 +293,18 @@ final class LeaseDriver {
     void release(long id) {
         Request request = requests.remove(id);
         if (request != null && request.handle != null) {
-            request.handle.end();
-            counters.add(request.handle instanceof Lease ? Count.LEASES_HELD : Count.CLAIMS_HELD, -1);
-            nested.onEnded(request.names, request.handle);
+            onEnded(request.call, request.handle);
             if (request.handle instanceof Handle.OfLease lease && lease.endangered()) {
                 reportLoss(lease);
             }
         }
         returnVotes(id, request != null && request.handle != null ? releasing : out);
+    }
+
+    private void onEnded(LockCall call, Handle handle) {
+        counters.add(call.isLease() ? Count.LEASES_HELD : Count.CLAIMS_HELD, -1);
+        nested.onEnded(call);
+        handle.end();
     }
 
     private void returnVotes(long id, Output output) {
@@ -366,7 +357,7 @@ final class LeaseDriver {
     private void grant(Request request, Handle handle) {
         request.endAcquisition();
         request.handle = handle;
-        nested.onGranted(request.names, handle);
+        nested.onGranted(request.call, handle);
         counters.add(handle instanceof Lease ? Count.LEASES_HELD : Count.CLAIMS_HELD, 1);
         if (handle instanceof Lease) {
             context.feature(NodeSharedState.class).awaitVotersWhile(this::holdsLease);
@@ -396,7 +387,7 @@ final class LeaseDriver {
             requireNonNull(requests.get(each)).yields = true;
             returnVotes(each, out);
         }
-        if (request.waits || request.patience < MAX_PATIENCE) {
+        if (request.call.waits() || request.patience < MAX_PATIENCE) {
             request.patience = Math.min(MAX_PATIENCE, 2 * request.patience);
         } else {
             out.failed(id, "this member has not received the shared state of earlier holders in time");
@@ -408,7 +399,7 @@ final class LeaseDriver {
         Request request = requests.get(id);
         if (request != null && request.yields && !loop.stopped()) {
             request.yields = false;
-            request.ask.run();
+            ask(id, request.call);
         }
     }
 
@@ -478,11 +469,12 @@ final class LeaseDriver {
             Request request = requests.get(id);
             if (request != null && request.handle == null) {
                 requireNonNull(majority).onGranted();
+                String name = request.call.names().getFirst();
                 onWon(
                         id,
                         request,
                         () -> request.acquisition.hasStateOf(voters.majority()) && now().until(until) > 0
-                                ? new Handle.OfLease(context, request.names.get(0), token, until, () -> release(id))
+                                ? new Handle.OfLease(context, name, token, until, () -> release(id))
                                 : null);
             } else if (request != null && request.handle instanceof Handle.OfLease lease && !lease.renew(until)) {
                 lost(id);
@@ -497,7 +489,7 @@ final class LeaseDriver {
                     id,
                     request,
                     () -> request.acquisition.hasStateOfAll(protocol().claimant::takesPart)
-                            ? new Handle.OfClaim(context, request.names, token, agreed, () -> release(id))
+                            ? new Handle.OfClaim(context, request.call.names(), token, agreed, () -> release(id))
                             : null);
         }
 
@@ -510,7 +502,7 @@ final class LeaseDriver {
         public void failed(long id, String reason) {
             Request request = requests.remove(id);
             if (request != null) {
-                String message = "cannot get '" + request.names.get(0) + "': " + reason;
+                String message = "cannot get '" + request.call.names().get(0) + "': " + reason;
                 request.requester.onFailed(new LeaseException(
                         message, false, !context.lifecycle().phase().departing()));
             }
@@ -524,16 +516,13 @@ final class LeaseDriver {
                 loop.command(() -> startOver(id));
             } else if (request != null && request.handle != null) {
                 requests.remove(id);
-                nested.onEnded(request.names, request.handle);
-                boolean lease = request.handle instanceof Lease;
-                counters.add(lease ? Count.LEASES_HELD : Count.CLAIMS_HELD, -1);
-                counters.add(lease ? Count.LEASES_LOST : Count.CLAIMS_LOST, 1);
-                if (lease) {
+                counters.add(request.call.isLease() ? Count.LEASES_LOST : Count.CLAIMS_LOST, 1);
+                if (request.call.isLease()) {
                     reportLoss(request.handle);
                 } else {
                     log.debug("{}: has lost the {}", context.name(), request.handle);
                 }
-                request.handle.end();
+                onEnded(request.call, request.handle);
                 request.requester.onLost();
             }
         }

@@ -1,12 +1,10 @@
 package dev.hearsay.node.lease;
 
-import dev.hearsay.api.lease.Lease;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.text.ControlCharacters;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
@@ -38,14 +36,14 @@ final class NestedHolds {
         this.loop = loop;
     }
 
-    void onGranted(List<String> names, Handle handle) {
+    void onGranted(LockCall call, Handle handle) {
         Held grant = new Held(handle);
-        names.forEach(name -> held.put(new Lock(handle instanceof Lease, name), grant));
+        call.names().forEach(name -> held.put(new Lock(call.isLease(), name), grant));
     }
 
-    void onEnded(List<String> names, Handle handle) {
-        for (String name : names) {
-            Held grant = held.remove(new Lock(handle instanceof Lease, name));
+    void onEnded(LockCall call) {
+        for (String name : call.names()) {
+            Held grant = held.remove(new Lock(call.isLease(), name));
             if (grant != null && grant.cancelTimer != null) {
                 grant.cancelTimer.run();
             }
@@ -53,11 +51,11 @@ final class NestedHolds {
     }
 
     /** Notes a call that waits without a timeout. */
-    void onWaiting(List<String> names, boolean lease, Future<?> call) {
-        for (String name : names) {
-            Held grant = held.get(new Lock(lease, name));
+    void onWaiting(LockCall call, Future<?> result) {
+        for (String name : call.names()) {
+            Held grant = held.get(new Lock(call.isLease(), name));
             if (grant != null) {
-                grant.add(call);
+                grant.add(result);
                 return;
             }
         }

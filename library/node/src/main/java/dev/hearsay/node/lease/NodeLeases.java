@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster.Subscription;
-import dev.hearsay.api.internal.CooldownStore;
 import dev.hearsay.api.internal.Encoding;
 import dev.hearsay.api.lease.Claim;
 import dev.hearsay.api.lease.Holder;
@@ -44,7 +43,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongConsumer;
 
 /**
  * A node's leases and claims: checks the application's calls, passes them to the {@link LeaseDriver}, and answers with
@@ -100,23 +98,13 @@ public final class NodeLeases implements Leases, HandsOver {
         return new WithClaims() {
             @Override
             public Subscription lead(String name, ClaimJob job) {
-                return enter(new Leader(
-                        context, checkName(name), claimBody(job), claimBid(name), offer("lead claim", name)));
+                return enter(new Leader(context, driver, claimCall(checkName(name)), claimBody(job)));
             }
 
             @Override
             public Subscription every(String name, Duration period, ClaimJob job) {
                 checkPeriodicJob(checkName(name), period);
-                CooldownStore cooldowns = context.feature(CooldownStore.class).withoutVoters();
-                return enter(new PeriodicJob(
-                        context,
-                        name,
-                        period,
-                        claimBody(job),
-                        claimBid(name),
-                        offer("every claim", name),
-                        cooldowns,
-                        jobOutcomes));
+                return enter(new PeriodicJob(context, driver, claimCall(name), claimBody(job), period, jobOutcomes));
             }
         };
     }
@@ -131,26 +119,8 @@ public final class NodeLeases implements Leases, HandsOver {
         return grant -> job.run((Claim) grant);
     }
 
-    private Contender.Bid bid(String name, long term) {
-        return bid(name, id -> driver.askForLease(id, name, term, true));
-    }
-
-    private Contender.Bid bid(String name, LongConsumer ask) {
-        return requester -> {
-            long id = driver.newId();
-            driver.open(id, List.of(name), requester);
-            ask.accept(id);
-            return () -> driver.release(id);
-        };
-    }
-
-    private Contender.Bid claimBid(String name) {
-        return bid(name, id -> driver.askForClaim(id, List.of(name), true));
-    }
-
-    /** A member with other voters cannot take this member's runs. */
-    private NodeJobOffers.Offer offer(String kind, String name) {
-        return context.feature(NodeJobOffers.class).prepare(kind + " " + voters.digest() + " " + name);
+    private static LockCall claimCall(String name) {
+        return new LockCall(List.of(name), 0, true);
     }
 
     private Subscription enter(Contender contender) {
@@ -188,51 +158,40 @@ public final class NodeLeases implements Leases, HandsOver {
                     "term is " + Durations.text(term) + ": must be at least 5s, and at most the "
                             + Durations.text(voters.maxTerm()) + " of maxLeaseTerm or -max-lease-term");
         }
-        long nanos = term.toNanos();
         return new WithTerm() {
+            private LockCall call(String name, boolean waits) {
+                checkLease(name);
+                return new LockCall(List.of(name), term.toNanos(), waits);
+            }
+        
+
             @Override
             public Subscription lead(String name, Job job) {
-                checkLease(name);
-                return enter(new Leader(context, name, body(job), bid(name, nanos), offer("lead lease", name)));
+                return enter(new Leader(context, driver, call(name, true), body(job)));
             }
 
             @Override
             public Subscription every(String name, Duration period, Job job) {
-                checkLease(name);
+                LockCall call = call(name, true);
                 checkPeriodicJob(name, period);
-                CooldownStore cooldowns = context.feature(CooldownStore.class);
-                return enter(new PeriodicJob(
-                        context,
-                        name,
-                        period,
-                        body(job),
-                        bid(name, nanos),
-                        offer("every lease", name),
-                        cooldowns,
-                        jobOutcomes));
+                return enter(new PeriodicJob(context, driver, call, body(job), period, jobOutcomes));
             }
 
             @Override
             public CompletableFuture<Lease> hold(String name) {
-                return lease(name, nanos, true, FOREVER, handle -> (Lease) handle.orElseThrow());
+                return request(call(name, true), FOREVER, handle -> (Lease) handle.orElseThrow());
             }
 
             @Override
             public CompletableFuture<Optional<Lease>> tryHold(String name) {
-                return lease(name, nanos, false, FOREVER, handle -> handle.map(Lease.class::cast));
+                return request(call(name, false), FOREVER, handle -> handle.map(Lease.class::cast));
             }
 
             @Override
             public CompletableFuture<Optional<Lease>> tryHold(String name, Duration timeout) {
-                return lease(name, nanos, true, checkTimeout(timeout), handle -> handle.map(Lease.class::cast));
+                return request(call(name, true), checkTimeout(timeout), handle -> handle.map(Lease.class::cast));
             }
         };
-    }
-
-    private <T> CompletableFuture<T> lease(
-            String name, long term, boolean waits, long timeout, Function<Optional<Handle>, T> outcome) {
-        checkLease(name);
-        return request(List.of(name), true, waits, timeout, outcome, id -> driver.askForLease(id, name, term, waits));
     }
 
     @Override
@@ -257,16 +216,10 @@ public final class NodeLeases implements Leases, HandsOver {
             throw new IllegalArgumentException("names is empty: must have at least one");
         }
         List<String> names = given.stream().distinct().sorted().toList();
-        return request(names, false, waits, timeout, outcome, id -> driver.askForClaim(id, names, waits));
+        return request(new LockCall(names, 0, waits), timeout, outcome);
     }
 
-    private <T> CompletableFuture<T> request(
-            List<String> names,
-            boolean lease,
-            boolean waits,
-            long timeout,
-            Function<Optional<Handle>, T> outcome,
-            LongConsumer begin) {
+    private <T> CompletableFuture<T> request(LockCall call, long timeout, Function<Optional<Handle>, T> outcome) {
         context.lifecycle().requireJoin();
         long id = driver.newId();
         AtomicBoolean opened = new AtomicBoolean();
@@ -302,14 +255,14 @@ public final class NodeLeases implements Leases, HandsOver {
                 context.promises().fail(result, failure);
             }
         };
-        context.promises().post(result, names.stream().mapToLong(String::length).sum(), () -> {
+        long bytes = call.names().stream().mapToLong(String::length).sum();
+        context.promises().post(result, bytes, () -> {
             opened.set(true);
             if (!result.isDone()) {
-                driver.open(id, names, requester);
-                if (waits && timeout == FOREVER) {
-                    driver.nestedHolds().onWaiting(names, lease, result);
+                if (call.waits() && timeout == FOREVER) {
+                    driver.nested.onWaiting(call, result);
                 }
-                begin.accept(id);
+                driver.request(id, call, requester);
                 if (timeout != FOREVER) {
                     Runnable cancel = loop.schedule(() -> driver.giveUp(id), timeout);
                     result.whenComplete((value, failure) -> loop.command(cancel));

@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * <p>These steps take three round trips. A period therefore begins where the previous cooldown has ended, or the delays would
  * add up. Only a run that is much later begins a new schedule, so that the next run does not follow on its heels. On the loop.
  */
-final class PeriodicJob implements Contender {
+final class PeriodicJob extends Contender {
     private static final Logger log = LoggerFactory.getLogger(PeriodicJob.class);
 
     /** How soon a deleted cooldown or a corrected clock is noticed, and a failed attempt is repeated. */
@@ -41,53 +40,34 @@ final class PeriodicJob implements Contender {
     /** A run keeps the schedule if it is less late than this, and than half a period. A guess: five slow round trips. */
     private static final long MAX_LATE_MILLIS = 5_000;
 
-    private final FeatureContext context;
-    private final String name;
     private final Duration period;
-    private final JobRun.Body job;
-    private final Bid bid;
-    private final NodeJobOffers.Offer offer;
     private final EnumCounters<JobRun.Outcome> outcomes;
     private final CooldownStore cooldowns;
     private final EntryId cooldown;
     private final LogLimit warnings = new LogLimit();
-    private final CompletableFuture<Void> done = new CompletableFuture<>();
-
-    /** Set while this member waits for the lease or holds it. */
-    private @Nullable Runnable withdraw;
-
-    /** Set while this member holds the lease. */
-    private @Nullable JobRun running;
-
-    private boolean resigned;
 
     /** When a run last returned at this member, by the wall clock; 0 if none has. */
     private volatile long succeededMillis;
 
     PeriodicJob(
             FeatureContext context,
-            String name,
-            Duration period,
+            LeaseDriver driver,
+            LockCall call,
             JobRun.Body job,
-            Bid bid,
-            NodeJobOffers.Offer offer,
-            CooldownStore cooldowns,
+            Duration period,
             EnumCounters<JobRun.Outcome> outcomes) {
+        super(context, driver, "every", call, job);
         String group = context.setup().voters().group();
-        this.context = context;
-        this.name = name;
+        CooldownStore store = context.feature(CooldownStore.class);
         this.period = period;
-        this.job = job;
-        this.bid = bid;
-        this.offer = offer;
         this.outcomes = outcomes;
-        this.cooldowns = cooldowns;
+        this.cooldowns = call.isLease() ? store : store.withoutVoters();
         this.cooldown =
                 EntryId.first(StateKind.MAP, Cooldowns.MAP + (group.isEmpty() ? "" : "." + group), Bytes.of(name));
     }
 
     @Override
-    public void compete() {
+    void compete() {
         if (resigned || context.loop().stopped()) {
             return;
         }
@@ -95,8 +75,8 @@ final class PeriodicJob implements Contender {
         long millisLeft = cooldownMillis();
         if (running == null && (millisLeft > 0 || offer.standsBack())) {
             release();
-        } else if (withdraw == null && context.lifecycle().phase() == Phase.READY) {
-            withdraw = bid.place(this);
+        } else if (context.lifecycle().phase() == Phase.READY) {
+            bid();
         }
         // A member that has bid late must look again before the next run is due.
         long pause = Math.min(millisLeft > 0 ? millisLeft : period.toMillis() / 2, CHECK_MILLIS);
@@ -153,7 +133,7 @@ final class PeriodicJob implements Contender {
     }
 
     @Override
-    public void addFigures(Map<String, Object> figures) {
+    void addFigures(Map<String, Object> figures) {
         figures.merge(
                 "hearsay.job_last_success_ms." + name,
                 succeededMillis,
@@ -208,36 +188,5 @@ final class PeriodicJob implements Contender {
             log.warn("cannot start the job '{}': {}{}", name, cause.getMessage(), warnings.takeHeldBack());
         }
         release();
-    }
-
-    @Override
-    public void onLost() {
-        if (running != null) {
-            running.interrupt();
-        }
-    }
-
-    @Override
-    public CompletableFuture<Void> resign() {
-        resigned = true;
-        offer.close();
-        if (running == null) {
-            release();
-        }
-        return done;
-    }
-
-    private void release() {
-        if (running != null) {
-            running.close();
-            running = null;
-        }
-        if (withdraw != null) {
-            withdraw.run();
-            withdraw = null;
-        }
-        if (resigned) {
-            done.complete(null);
-        }
     }
 }
