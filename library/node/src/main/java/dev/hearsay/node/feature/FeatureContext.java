@@ -60,6 +60,20 @@ public interface FeatureContext {
                 .whenComplete((value, failure) -> loop().command(() -> action.accept(value, failure)));
     }
 
+    /** Returns a future with the same outcome that completes on the loop, even while the node's executor is busy. */
+    default <T> CompletableFuture<T> onLoop(CompletableFuture<T> future) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        var _ = Promises.outcome(future)
+                .whenComplete((value, failure) -> loop().execute(() -> {
+                    if (failure == null) {
+                        result.complete(value);
+                    } else {
+                        result.completeExceptionally(failure);
+                    }
+                }));
+        return result;
+    }
+
     /** Handles requests as {@link dev.hearsay.api.Cluster#onRequestAsync} does, but on the loop, and also during a leave. */
     <Q, R> Subscription onRequest(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler);
 

@@ -3,7 +3,9 @@ package dev.hearsay.node.partition;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.message.Request;
+import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.InterruptibleTask;
+import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.partition.HandoffLog.Gauge;
 import dev.hearsay.node.partition.HandoffOutbox.Discard;
 import dev.hearsay.node.runtime.EnumCounters;
@@ -29,8 +31,9 @@ final class Application {
 
     private static final long LAST_RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private final Host host;
+    private final FeatureContext context;
     private final HandoffSettings settings;
+    private final Callbacks callbacks;
     private final HandoffLog reports;
     private final IntConsumer onLoadEnded;
 
@@ -90,16 +93,16 @@ final class Application {
     }
 
     /** @param onLoadEnded gets each partition whose {@code onAcquire} has returned or failed, on the loop */
-    Application(Host host, HandoffSettings settings, HandoffLog reports, IntConsumer onLoadEnded) {
+    Application(FeatureContext context, HandoffSettings settings, HandoffLog reports, IntConsumer onLoadEnded) {
         this.reports = reports;
-        this.host = host;
+        this.context = context;
         this.settings = settings;
+        this.callbacks = settings.callbacks();
         this.onLoadEnded = onLoadEnded;
         this.queue = new PartitionCallQueue(settings.loadConcurrency());
-        this.runner =
-                new CallRunner(queue, settings.concurrency(), host.callbacks().untracked(), host.loop()::nanoTime);
-        this.backlog = new BacklogMonitor(host.loop(), settings, queue);
-        this.turns = new KeyTurns(host.loop(), settings.name());
+        this.runner = new CallRunner(queue, settings.concurrency(), callbacks.untracked(), context.loop()::nanoTime);
+        this.backlog = new BacklogMonitor(context.loop(), settings, queue);
+        this.turns = new KeyTurns(context.loop(), settings.name());
     }
 
     private void submit(PartitionCall.Kind kind, int partition, Runnable action, Runnable otherwise) {
@@ -143,7 +146,7 @@ final class Application {
             held.failure = e.toString();
             throw e;
         } finally {
-            host.loop().execute(() -> afterLoad(partition, held));
+            context.loop().execute(() -> afterLoad(partition, held));
         }
     }
 
@@ -153,7 +156,7 @@ final class Application {
             var _ = settings.onRelease().apply(partition);
         } catch (RuntimeException | Error e) {
             // Usual: the callback has found no data. The load's own exception is the one to report.
-            log.debug("{}: onRelease of partition {} has failed after a failed onAcquire", host.name(), partition, e);
+            log.debug("{}: onRelease of partition {} has failed after a failed onAcquire", context.name(), partition, e);
         }
     }
 
@@ -162,12 +165,12 @@ final class Application {
             reports.acquireEnded(partition);
         } else if (held.state == null) {
             reports.acquireFailed(partition, held.failure);
-            held.failedAt = host.loop().nanoTime();
+            held.failedAt = context.loop().nanoTime();
             if (held.retryNanos == 0) {
                 held.firstFailedAt = held.failedAt;
             }
             held.retryNanos = Math.min(Math.max(FIRST_RETRY_NANOS, 2 * held.retryNanos), LAST_RETRY_NANOS);
-            held.cancelRetry = host.loop().schedule(() -> submitLoad(partition, held), held.retryNanos);
+            held.cancelRetry = context.loop().schedule(() -> submitLoad(partition, held), held.retryNanos);
         }
         onLoadEnded.accept(partition);
     }
@@ -201,14 +204,14 @@ final class Application {
             return merged;
         } catch (RuntimeException | Error e) {
             reportDiscard(partition, Discard.MERGE_FAILED);
-            host.callbacks().failures().failed("onConflict of partition " + partition, e);
+            callbacks.failures().failed("onConflict of partition " + partition, e);
             return ours;
         }
     }
 
     /** Any thread. */
     private void reportDiscard(int partition, Discard why) {
-        host.loop().execute(() -> reports.discarded(partition, why));
+        context.loop().execute(() -> reports.discarded(partition, why));
     }
 
     // ---- requests
@@ -217,7 +220,7 @@ final class Application {
     CompletableFuture<byte[]> serve(
             int partition, String key, Request<?> request, Supplier<CompletableFuture<byte[]>> handler) {
         Work held = requireNonNull(work.get(partition));
-        if (held.cancelRetry != null && host.loop().nanoTime() - held.failedAt >= FIRST_RETRY_NANOS) {
+        if (held.cancelRetry != null && context.loop().nanoTime() - held.failedAt >= FIRST_RETRY_NANOS) {
             // The database may be back, so the request gets a load of its own.
             submitLoad(partition, held);
         }
@@ -226,7 +229,7 @@ final class Application {
         int late = held.state == null ? 0 : 1;
         held.unanswered++;
         held.late += late;
-        CompletableFuture<byte[]> answered = host.onLoop(reply);
+        CompletableFuture<byte[]> answered = context.onLoop(reply);
         var _ = answered.whenComplete((bytes, failure) -> {
             held.late -= late;
             if (--held.unanswered == 0 && held.state != null) {
@@ -245,7 +248,7 @@ final class Application {
         Runnable otherwise = () -> {
             waitingRequests.decrementAndGet();
             begun.complete(
-                    host.callbacks().isShutdown()
+                    callbacks.isShutdown()
                             ? CompletableFuture.failedFuture(new IllegalStateException("the executor is shut down"))
                             : redirect());
         };
@@ -323,7 +326,7 @@ final class Application {
             return held.state;
         }
         CompletableFuture<byte[]> returned = new CompletableFuture<>();
-        CompletableFuture<byte[]> state = host.onLoop(returned);
+        CompletableFuture<byte[]> state = context.onLoop(returned);
         held.state = state;
         reports.acquireEnded(partition);
         if (hasHeir || held.unanswered == 0) {
@@ -331,14 +334,14 @@ final class Application {
             queue.withdraw(partition).forEach(call -> call.otherwise().run());
         }
         var _ = held.drained.thenRun(() -> submitRelease(partition, held, returned));
-        if (held.unanswered == 0 || host.loop().stopped()) {
+        if (held.unanswered == 0 || context.loop().stopped()) {
             held.drained.complete(null);
         } else {
             // A handler that never replies must not keep the partition.
-            host.loop()
+            context.loop()
                     .schedule(
                             () -> held.drained.complete(null),
-                            host.messages().timeout().toNanos());
+                            context.setup().messages().timeout().toNanos());
         }
         return state;
     }

@@ -2,6 +2,7 @@ package dev.hearsay.node.partition;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Lifecycle.Phase;
+import dev.hearsay.node.feature.FeatureContext;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -22,14 +23,14 @@ final class Arrival {
         SEEKING_HEIR
     }
 
-    private final Host host;
+    private final FeatureContext context;
     private final Runnable onChange;
     private final AtomicInteger holds = new AtomicInteger();
     private boolean begun;
     private boolean arrived;
 
-    Arrival(Host host, Runnable onChange) {
-        this.host = host;
+    Arrival(FeatureContext context, Runnable onChange) {
+        this.context = context;
         this.onChange = onChange;
     }
 
@@ -38,9 +39,9 @@ final class Arrival {
         holds.incrementAndGet();
         CompletableFuture<Void> closed = new CompletableFuture<>();
         // On the loop, so that seeds which were given just before count.
-        var _ = host.onLoop(closed).thenRun(() -> {
+        var _ = context.onLoop(closed).thenRun(() -> {
             holds.decrementAndGet();
-            host.context().lifecycle().notifySubscribers();
+            context.lifecycle().notifySubscribers();
             onChange.run();
         });
         return () -> closed.complete(null);
@@ -58,22 +59,22 @@ final class Arrival {
         }
         if (!begun) {
             begun = true;
-            host.context().lifecycle().when(this::knowsAllHolders, () -> {
+            context.lifecycle().when(this::knowsAllHolders, () -> {
                 arrived = true;
                 onChange.run();
             });
-            host.context().lifecycle().when(() -> arrived || host.context().isNameTaken(), () -> {
+            context.lifecycle().when(() -> arrived || context.isNameTaken(), () -> {
                 if (!arrived) {
-                    host.context().loop().command(onChange);
+                    context.loop().command(onChange);
                 }
             });
         }
-        return arrived ? Stage.ARRIVED : host.context().isNameTaken() ? Stage.HELD : Stage.JOINING;
+        return arrived ? Stage.ARRIVED : context.isNameTaken() ? Stage.HELD : Stage.JOINING;
     }
 
     /** One ready member ends the search, but a seed that has yet to answer may know further holders. */
     private boolean knowsAllHolders() {
-        Phase phase = host.context().lifecycle().phase();
-        return phase != Phase.SEARCHING && !phase.departing() && !host.context().joining() && !held();
+        Phase phase = context.lifecycle().phase();
+        return phase != Phase.SEARCHING && !phase.departing() && !context.joining() && !held();
     }
 }

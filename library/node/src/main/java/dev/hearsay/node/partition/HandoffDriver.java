@@ -8,8 +8,8 @@ import dev.hearsay.api.message.Request;
 import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.core.Address;
 import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.presence.NodePresence;
-import dev.hearsay.node.runtime.EnumCounters;
 import dev.hearsay.wire.binary.BinaryReader;
 import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.Arrays;
@@ -34,13 +34,13 @@ final class HandoffDriver implements HandoffOutbox {
     /** A take that waits for {@code onRelease}. */
     private record Take(int allowance, int offset, CompletableFuture<byte[]> reply) {}
 
-    private final Host host;
+    final HandoffLog log;
+    final Application application;
+
+    private final FeatureContext context;
     private final HandoffSettings settings;
     private final NodePresence presence;
-    private final Routes routes;
     private final HandoffRelays relays;
-    private final HandoffLog log;
-    private final Application application;
     private final PartitionHandoff machine;
     private final Map<Long, Take> takes = new HashMap<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -52,25 +52,24 @@ final class HandoffDriver implements HandoffOutbox {
     private boolean timedOut;
     private volatile int unsettled;
 
-    HandoffDriver(Host host, HandoffSettings settings, PartitionMap map, NodePartitions node) {
-        this.host = host;
+    HandoffDriver(FeatureContext context, HandoffSettings settings, PartitionMap map, NodePartitions node) {
+        this.context = context;
         this.settings = settings;
-        this.routes = new Routes(host);
-        this.relays = new HandoffRelays(host, routes);
-        this.log = new HandoffLog(host, settings, node);
-        this.application = new Application(host, settings, log, this::onLoadEnded);
-        this.machine = new PartitionHandoff(host.name(), settings, host.messages(), map, now(), this);
-        this.presence = host.context().feature(NodePresence.class);
+        this.relays = new HandoffRelays(context);
+        this.log = new HandoffLog(context, settings, node);
+        this.application = new Application(context, settings, log, this::onLoadEnded);
+        this.machine = new PartitionHandoff(context.name(), settings, Routes.limits(context), map, now(), this);
+        this.presence = context.feature(NodePresence.class);
         var _ = ended.thenRun(presence.onEnded(
-                member -> host.loop().execute(() -> input(() -> machine.onGone(member)))));
+                member -> context.loop().execute(() -> input(() -> machine.onGone(member)))));
     }
 
     private HandoffClock.Time now() {
-        return new HandoffClock.Time(host.loop().nanoTime(), host.context().poolMillis());
+        return new HandoffClock.Time(context.loop().nanoTime(), context.poolMillis());
     }
 
     private InventoryCodec codec() {
-        return new InventoryCodec(host.loop().nanoTime());
+        return new InventoryCodec(context.loop().nanoTime());
     }
 
     private void input(Runnable input) {
@@ -82,31 +81,13 @@ final class HandoffDriver implements HandoffOutbox {
 
     // ---- inputs
 
-    /** Any thread. */
-    List<String> warnings() {
-        return log.warnings();
-    }
-
     /** See {@link PartitionHandoff#unsettled}. Any thread. */
     int unsettled() {
         return settings.withoutData() ? 0 : unsettled;
     }
 
-    String obstacle() {
-        return log.obstacle();
-    }
-
-    /** Any thread. */
-    void addGauges(EnumCounters<HandoffLog.Gauge> gauges, List<Integer> owned) {
-        application.addGauges(gauges, owned);
-    }
-
     boolean isLoaded(int partition) {
         return machine.holds(partition) && application.isLoaded(partition);
-    }
-
-    boolean hasFailedToLoad(int partition) {
-        return application.keepsFailingWithoutData(partition);
     }
 
     private void onLoadEnded(int partition) {
@@ -132,16 +113,16 @@ final class HandoffDriver implements HandoffOutbox {
     }
 
     void follow(PartitionMap map, Arrival.Stage stage) {
-        if (host.members().self().restarting()) {
+        if (context.members().self().restarting()) {
             stop();
         }
-        boolean retagged = host.members().isRetagged();
-        input(() -> machine.follow(map, host.members().all(), stage, retagged));
+        boolean retagged = context.members().isRetagged();
+        input(() -> machine.follow(map, context.members().all(), stage, retagged));
     }
 
     CompletableFuture<byte[]> onInventory(Request<byte[]> request) {
         Inventory asked = codec().decode(request.payload());
-        if (host.context().isNameTaken()) {
+        if (context.isNameTaken()) {
             // The asker takes this process for the name's holder, and would acquire that member's partitions.
             return CompletableFuture.failedFuture(new Refusal("name_taken", "another member has this name"));
         }
@@ -203,7 +184,7 @@ final class HandoffDriver implements HandoffOutbox {
         long nanos = limited ? settings.leaveTimeout().toNanos() : budgetNanos;
         application.beginLeave();
         // A handler that starts between two takes delays the next releases, so handlers get only half of the time.
-        Runnable cancel = host.loop().schedule(this::redirectRequests, Math.min(nanos, budgetNanos) / 2);
+        Runnable cancel = context.loop().schedule(this::redirectRequests, Math.min(nanos, budgetNanos) / 2);
         var _ = ended.thenRun(cancel);
         input(() -> {
             machine.leave(mayStrand && !settings.withoutData());
@@ -223,14 +204,14 @@ final class HandoffDriver implements HandoffOutbox {
     }
 
     private void interruptAbandonedHandlers() {
-        if (!ended.isDone() && !host.loop().stopped()) {
+        if (!ended.isDone() && !context.loop().stopped()) {
             application.interruptAbandonedHandlers();
-            host.loop().schedule(this::interruptAbandonedHandlers, INTERRUPT_POLL_NANOS);
+            context.loop().schedule(this::interruptAbandonedHandlers, INTERRUPT_POLL_NANOS);
         }
     }
 
     private boolean hasHeir() {
-        return machine.map().members().stream().anyMatch(member -> !member.equals(host.name()));
+        return machine.map().members().stream().anyMatch(member -> !member.equals(context.name()));
     }
 
     /** Ends a leave as its timeout does. */
@@ -285,14 +266,14 @@ final class HandoffDriver implements HandoffOutbox {
             log.releasesOverdue(application.partitions().size(), nanos);
             over.complete(null);
         };
-        return over.isDone() ? over : over.thenRun(host.loop().schedule(giveUp, nanos));
+        return over.isDone() ? over : over.thenRun(context.loop().schedule(giveUp, nanos));
     }
 
     // ---- outputs
 
     /** Makes an input of an outcome. It runs as a task of its own, because a future would swallow what it throws. */
     private <T> void inputAfter(CompletableFuture<T> future, Consumer<T> onValue, Consumer<Throwable> onFailure) {
-        var _ = future.whenComplete((value, failure) -> host.loop()
+        var _ = future.whenComplete((value, failure) -> context.loop()
                 .execute(() -> input(
                         failure == null
                                 ? () -> onValue.accept(value)
@@ -362,14 +343,14 @@ final class HandoffDriver implements HandoffOutbox {
 
     @Override
     public void compareMembers(String member) {
-        host.context().links().compareMembers(relays.nextHop(member));
+        context.links().compareMembers(relays.nextHop(member));
     }
 
     @Override
     public void contact(Address address) {
-        host.loop().command(() -> {
-            if (host.members().self().status() == ClusterMember.Status.ALIVE) {
-                host.loop().rejoin(address, true, outcome -> {});
+        context.loop().command(() -> {
+            if (context.members().self().status() == ClusterMember.Status.ALIVE) {
+                context.loop().rejoin(address, true, outcome -> {});
             }
         });
     }
@@ -379,8 +360,11 @@ final class HandoffDriver implements HandoffOutbox {
         Take take = requireNonNull(takes.remove(request));
         byte[] grant = grant(state, take);
         // The later pieces go in the turn of the first.
-        var _ = (repeated && take.offset <= 0 ? routes.inTurn(grant) : CompletableFuture.completedFuture(grant))
-                .thenAccept(take.reply::complete);
+        if (repeated && take.offset <= 0) {
+            Routes.sendInTurn(context, grant.length, () -> take.reply.complete(grant));
+        } else {
+            take.reply.complete(grant);
+        }
     }
 
     private static byte[] grant(byte[] state, Take take) {
@@ -445,9 +429,9 @@ final class HandoffDriver implements HandoffOutbox {
 
     @Override
     public void schedule(Timer timer) {
-        host.loop()
+        context.loop()
                 .schedule(
                         () -> input(() -> machine.onTimer(timer)),
-                        Math.max(0, timer.at() - host.loop().nanoTime()));
+                        Math.max(0, timer.at() - context.loop().nanoTime()));
     }
 }

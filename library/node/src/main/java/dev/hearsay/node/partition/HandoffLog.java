@@ -1,6 +1,7 @@
 package dev.hearsay.node.partition;
 
 import dev.hearsay.api.partition.PartitionMap;
+import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.partition.HandoffOutbox.Discard;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.LogLimit;
@@ -40,7 +41,7 @@ final class HandoffLog {
     /** A stalled handoff reports again within a timeout and a retry. */
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(12);
 
-    private final Host host;
+    private final FeatureContext context;
     private final HandoffSettings settings;
     private final NodePartitions node;
     private final LogLimit obstacles = new LogLimit();
@@ -50,8 +51,8 @@ final class HandoffLog {
     private String lastObstacle = "";
     private long stalledAt;
 
-    HandoffLog(Host host, HandoffSettings settings, NodePartitions node) {
-        this.host = host;
+    HandoffLog(FeatureContext context, HandoffSettings settings, NodePartitions node) {
+        this.context = context;
         this.settings = settings;
         this.node = node;
     }
@@ -79,7 +80,7 @@ final class HandoffLog {
             default -> "";
         };
         if (!remedy.isEmpty()) {
-            host.loop()
+            context.loop()
                     .conditions()
                     .observe(
                             ConditionKind.RELEASE_FAILED,
@@ -87,7 +88,7 @@ final class HandoffLog {
                             remedy);
         }
         if (discards.isEmpty()) {
-            host.loop().schedule(this::flush, BATCH_NANOS);
+            context.loop().schedule(this::flush, BATCH_NANOS);
         }
         discards.computeIfAbsent(why, any -> new ArrayList<>()).add(partition);
     }
@@ -95,7 +96,7 @@ final class HandoffLog {
     void flush() {
         discards.forEach((why, partitions) -> log.warn(
                 "{}: discards the state of {} partitions of '{}' ({}): {}",
-                host.name(),
+                context.name(),
                 partitions.size(),
                 settings.name(),
                 some(partitions),
@@ -105,7 +106,7 @@ final class HandoffLog {
 
     void acquireFailed(int partition, String failure) {
         failing.add(partition);
-        host.loop()
+        context.loop()
                 .conditions()
                 .raise(
                         ConditionKind.ACQUIRE_FAILING,
@@ -118,14 +119,14 @@ final class HandoffLog {
     void acquireEnded(int partition) {
         if (failing.remove(partition) && failing.isEmpty()) {
             // Another map whose loads fail raises it again at its next attempt.
-            host.loop().conditions().clear(ConditionKind.ACQUIRE_FAILING);
+            context.loop().conditions().clear(ConditionKind.ACQUIRE_FAILING);
         }
     }
 
     void failedOver(String member) {
         log.info(
                 "{}: {} has not responded for the failoverDelay of {} ms. Its partitions of '{}' start without state",
-                host.name(),
+                context.name(),
                 member,
                 settings.failoverDelay().toMillis(),
                 settings.name());
@@ -133,14 +134,14 @@ final class HandoffLog {
 
     /** Returns what the handoff has been waiting for lately; empty for nothing. */
     String obstacle() {
-        return host.loop().nanoTime() - stalledAt < STALL_NANOS ? lastObstacle : "";
+        return context.loop().nanoTime() - stalledAt < STALL_NANOS ? lastObstacle : "";
     }
 
     void stalled(String obstacle) {
         lastObstacle = obstacle;
-        stalledAt = host.loop().nanoTime();
-        if (obstacles.pass(host.loop().nanoTime())) {
-            log.warn("{}: the handoff of partitions '{}' waits: {}", host.name(), settings.name(), obstacle);
+        stalledAt = context.loop().nanoTime();
+        if (obstacles.pass(context.loop().nanoTime())) {
+            log.warn("{}: the handoff of partitions '{}' waits: {}", context.name(), settings.name(), obstacle);
         }
     }
 
@@ -148,7 +149,7 @@ final class HandoffLog {
         flush();
         log.warn(
                 "{}: stops waiting for onRelease of {} partitions of '{}' after {} ms",
-                host.name(),
+                context.name(),
                 partitions,
                 settings.name(),
                 TimeUnit.NANOSECONDS.toMillis(nanos));
@@ -163,7 +164,7 @@ final class HandoffLog {
                         + settings.name() + "': " + some(members)
                         + ". Select the members that do with amongHolders(), on all members");
         if (!next.isEmpty() && !next.equals(warnings)) {
-            log.warn("{}: {}", host.name(), next.get(0));
+            log.warn("{}: {}", context.name(), next.get(0));
         }
         warnings = next;
     }

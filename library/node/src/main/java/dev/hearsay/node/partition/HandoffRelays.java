@@ -47,17 +47,15 @@ final class HandoffRelays {
 
     private record Hop(String next, long since) {}
 
-    private final Host host;
-    private final Routes routes;
+    private final FeatureContext context;
 
     /** Each entry has one probe in flight or scheduled, and only that removes it. */
     private final Map<String, Hop> hops = new HashMap<>();
 
     private int nextRelay;
 
-    HandoffRelays(Host host, Routes routes) {
-        this.host = host;
-        this.routes = routes;
+    HandoffRelays(FeatureContext context) {
+        this.context = context;
     }
 
     /** Forwards another member's request. An empty reply says that the target has no handler. */
@@ -87,7 +85,7 @@ final class HandoffRelays {
     CompletableFuture<byte[]> request(String member, String name, Supplier<byte[]> payload) {
         String hop = nextHop(member);
         CompletableFuture<byte[]> first = hop.equals(member)
-                ? routes.request(member, name, payload.get())
+                ? context.onLoop(context.request(member, Routes.timed(RequestType.of(name), name), payload.get()))
                 : through(hop, member, name, payload.get());
         // After a failed take, the next inventory finds a way. Each relay would have the state sent once more.
         return first.exceptionallyCompose(failure -> !name.startsWith(Routes.TAKE) && unanswered(failure)
@@ -114,19 +112,19 @@ final class HandoffRelays {
 
     /** Returns only relays that the link cannot use. Spreads the choice over the list, because neighbors in it often share a zone. */
     private List<String> chooseRelays(String member) {
-        if (host.members()
+        if (context.members()
                 .find(member)
                 .map(Presence::of)
                 .filter(Presence::answers)
                 .isEmpty()) {
             return List.of();
         }
-        Links links = host.context().links();
-        List<String> others = host.members().all().stream()
+        Links links = context.links();
+        List<String> others = context.members().all().stream()
                 .filter(each -> each.status() == ClusterMember.Status.ALIVE
                         && each.capabilities().contains(Capability.LINKS))
                 .map(ClusterMember::name)
-                .filter(each -> !each.equals(member) && !each.equals(host.name()))
+                .filter(each -> !each.equals(member) && !each.equals(context.name()))
                 .filter(each -> !links.mayRelay(member, each))
                 .toList();
         int count = Math.min(MAX_RELAYS, others.size());
@@ -138,7 +136,7 @@ final class HandoffRelays {
 
     private CompletableFuture<byte[]> through(String relay, String member, String name, byte[] payload) {
         byte[] wrapped = new BinaryWriter().text(member).text(name).raw(payload).toArray();
-        return host.onLoop(host.context().request(relay, Routes.timed(RELAY, name), wrapped))
+        return context.onLoop(context.request(relay, Routes.timed(RELAY, name), wrapped))
                 .handle((reply, failure) -> {
                     if (failure != null) {
                         // A relay's failure says nothing about the target.
@@ -162,7 +160,7 @@ final class HandoffRelays {
 
     /** Notes a way that has just worked, in either direction: through a relay, or directly if that is the member itself. */
     void set(String member, String next) {
-        Hop hop = new Hop(next, host.loop().nanoTime());
+        Hop hop = new Hop(next, context.loop().nanoTime());
         if (hops.replace(member, hop) == null && !next.equals(member)) {
             hops.put(member, hop);
             probe(member);
@@ -170,14 +168,14 @@ final class HandoffRelays {
     }
 
     private void probe(String member) {
-        var _ = host.onLoop(host.context().request(member, PROBE, Frame.EMPTY)).whenComplete((reply, failure) -> {
+        var _ = context.onLoop(context.request(member, PROBE, Frame.EMPTY)).whenComplete((reply, failure) -> {
             Hop hop = hops.get(member);
             if (failure != null
                     && unanswered(failure)
                     && hop != null
-                    && host.loop().nanoTime() - hop.since < LIFE_NANOS
-                    && !host.loop().stopped()) {
-                host.loop().schedule(() -> probe(member), PROBE_NANOS);
+                    && context.loop().nanoTime() - hop.since < LIFE_NANOS
+                    && !context.loop().stopped()) {
+                context.loop().schedule(() -> probe(member), PROBE_NANOS);
             } else {
                 hops.remove(member);
             }

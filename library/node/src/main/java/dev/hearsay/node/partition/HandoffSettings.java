@@ -1,5 +1,6 @@
 package dev.hearsay.node.partition;
 
+import dev.hearsay.node.callback.Callbacks;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -27,7 +28,8 @@ record HandoffSettings(
         @Nullable Duration explicitLeaveTimeout,
         Duration failoverDelay,
         int concurrency,
-        int loadConcurrency) {
+        int loadConcurrency,
+        Callbacks callbacks) {
     private static final Duration DEFAULT_LEAVE_TIMEOUT = Duration.ofSeconds(20);
 
     Duration leaveTimeout() {

@@ -100,7 +100,7 @@ record Inventory(
     }
 
     /** Returns the reply of a member that has nothing, and so agrees with any map. */
-    Inventory emptyReply(String from) {
+    Inventory emptyReply(String from, long unmoved, List<Holder> successors) {
         return new Inventory(
                 keyspace,
                 version,
@@ -108,16 +108,11 @@ record Inventory(
                 List.of(),
                 from,
                 List.of(),
-                Long.MAX_VALUE,
+                unmoved,
                 0,
                 WHOLE,
-                List.of(),
+                successors,
                 MemberDigest.NONE);
-    }
-
-    Inventory withUnmoved(long nanos) {
-        return new Inventory(
-                keyspace, version, items, peers, sender, silent, nanos, allowance, offset, holders, digest);
     }
 
     Inventory withAllowance(int bytes) {

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hearsay.api.internal.Encoding;
 import dev.hearsay.api.message.HandlerFailedException;
 import dev.hearsay.api.message.MemberUnreachableException;
+import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.message.RequestException;
@@ -15,6 +16,7 @@ import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.node.callback.HandlerReplies;
 import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.request.Interception;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.CallLimiter;
@@ -40,9 +42,10 @@ final class KeyRequests {
     private static final int MAX_PAYLOAD_BYTES = 16_000_000;
     private static final KeyCall.Outcome[] OUTCOMES = KeyCall.Outcome.values();
 
-    private final Host host;
+    private final FeatureContext context;
     private final String handoff;
     private final Subject subject;
+    private final MessageConfig limits;
     private final Supplier<PartitionMap> map;
 
     /** The requests that have met a moving partition. They do not count against any member's limits between attempts. */
@@ -50,10 +53,11 @@ final class KeyRequests {
 
     private long waitingBytes;
 
-    KeyRequests(Host host, String handoff, Supplier<PartitionMap> map) {
-        this.host = host;
+    KeyRequests(FeatureContext context, String handoff, Supplier<PartitionMap> map) {
+        this.context = context;
         this.handoff = handoff;
         this.subject = new Subject(handoff);
+        this.limits = Routes.limits(context);
         this.map = map;
     }
 
@@ -63,7 +67,7 @@ final class KeyRequests {
         checkSize("key", key.getBytes(UTF_8).length, U16.max());
         checkSize("payload", bytes.length, MAX_PAYLOAD_BYTES);
         byte[] body = new KeyCall(key, type.name(), bytes).encode();
-        return host.context().feature(Interception.class).send(type.name(), headers -> {
+        return context.feature(Interception.class).send(type.name(), headers -> {
             Search<R> search = new Search<>(map.get().partition(key), type, headers, body);
             admit(search);
             return search.result;
@@ -71,7 +75,7 @@ final class KeyRequests {
     }
 
     private void admit(Search<?> search) {
-        OpenRequests open = host.context().feature(NodePartitions.class).openRequests;
+        OpenRequests open = context.feature(NodePartitions.class).openRequests;
         List<String> owners = map.get().ownersOf(search.partition);
         String owner = owners.isEmpty() ? "" : owners.get(0);
         if (!open.add(owner)) {
@@ -79,8 +83,8 @@ final class KeyRequests {
             return;
         }
         var _ = Promises.outcome(search.result).whenComplete((reply, failure) -> open.remove(owner));
-        if (!host.promises().post(CallLimiter.Kind.REQUEST, search.body.length, search::askOwner)) {
-            search.refuse(host.name(), host.promises().limiter().refusal());
+        if (!context.promises().post(CallLimiter.Kind.REQUEST, search.body.length, search::askOwner)) {
+            search.refuse(context.name(), context.promises().limiter().refusal());
         }
     }
 
@@ -110,13 +114,12 @@ final class KeyRequests {
             this.type = type;
             this.headers = headers;
             this.body = body;
-            this.timeout =
-                    Objects.requireNonNullElse(type.timeout(), host.messages().timeout());
-            this.deadline = host.loop().nanoTime() + timeout.toNanos();
-            this.result = host.promises().makeForRequest(failure -> {
+            this.timeout = Objects.requireNonNullElse(type.timeout(), limits.timeout());
+            this.deadline = context.loop().nanoTime() + timeout.toNanos();
+            this.result = context.promises().makeForRequest(failure -> {
                 // A needless task would keep the payload.
                 if (!ended) {
-                    host.loop().execute(this::end);
+                    context.loop().execute(this::end);
                 }
             });
         }
@@ -140,13 +143,13 @@ final class KeyRequests {
             if (result.isDone()) {
                 return;
             }
-            Duration left = Duration.ofNanos(Math.max(1, deadline - host.loop().nanoTime()));
-            CompletableFuture<byte[]> sent = host.context()
+            Duration left = Duration.ofNanos(Math.max(1, deadline - context.loop().nanoTime()));
+            CompletableFuture<byte[]> sent = context
                     .feature(Requests.class)
                     .request(member, RequestType.of(KeyCall.REQUEST + handoff).withTimeout(left), headers, body);
             attempt = sent;
             // A refusal is handled at once, or the payload would go through the loop's queue again, uncounted.
-            var _ = (sent.isDone() ? sent : host.onLoop(sent)).whenComplete((reply, failure) -> {
+            var _ = (sent.isDone() ? sent : context.onLoop(sent)).whenComplete((reply, failure) -> {
                 if (failure == null) {
                     onReply(member, owner, reply);
                 } else {
@@ -182,7 +185,7 @@ final class KeyRequests {
         }
 
         void onFailedThere(RequestException failure) {
-            host.context().feature(Requests.class).onCarriedRequestFailed();
+            context.feature(Requests.class).onCarriedRequestFailed();
             fail(failure);
         }
 
@@ -201,16 +204,15 @@ final class KeyRequests {
         }
 
         void retry(String member, String reason) {
-            if (result.isDone() || host.loop().stopped()) {
+            if (result.isDone() || context.loop().stopped()) {
                 return;
             }
-            long left = deadline - host.loop().nanoTime();
+            long left = deadline - context.loop().nanoTime();
             if (!counted) {
                 counted = true;
                 waiting++;
                 waitingBytes += body.length;
-                if (waiting > host.messages().maxRequestsInFlight()
-                        || waitingBytes > host.messages().maxBytesInFlight()) {
+                if (waiting > limits.maxRequestsInFlight() || waitingBytes > limits.maxBytesInFlight()) {
                     fail(new OverloadedException(
                             member,
                             this + " was not handled: " + reason
@@ -219,10 +221,10 @@ final class KeyRequests {
                 }
             }
             if (left > retryNanos) {
-                host.loop().schedule(this::askOwner, retryNanos);
+                context.loop().schedule(this::askOwner, retryNanos);
                 retryNanos = Math.min(2 * retryNanos, LAST_RETRY_NANOS);
             } else {
-                host.loop().schedule(() -> timeOut(member, reason, false), Math.max(0, left));
+                context.loop().schedule(() -> timeOut(member, reason, false), Math.max(0, left));
             }
         }
 
@@ -234,7 +236,7 @@ final class KeyRequests {
         void succeed(byte[] bytes) {
             end();
             // An application's codec must not run on the loop.
-            host.promises().run(() -> {
+            context.promises().run(() -> {
                 try {
                     result.complete(HandlerReplies.decode(type.reply(), bytes));
                 } catch (RuntimeException | Error e) {
@@ -245,7 +247,7 @@ final class KeyRequests {
 
         void fail(Throwable failure) {
             end();
-            host.promises().fail(result, failure);
+            context.promises().fail(result, failure);
         }
 
         void end() {

@@ -13,7 +13,9 @@ import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.api.partition.PartitionSettings;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.ListenerQueue;
+import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.service.NodeServices;
 import java.util.ArrayList;
@@ -54,7 +56,8 @@ final class LivePartitions implements Partitions {
     /** How long a silent seed delays the shutdown of a map's last member: enough for one lost attempt to connect. */
     private static final long HEIR_SEARCH_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private final Host host;
+    private final FeatureContext context;
+    private final Callbacks callbacks;
     private final NodePartitions node;
     private final String name;
     private final @Nullable String service;
@@ -89,33 +92,35 @@ final class LivePartitions implements Partitions {
 
     /** @param service selects the members; null for no such selection */
     LivePartitions(
-            Host host,
+            FeatureContext context,
+            Callbacks callbacks,
             NodePartitions node,
             String name,
             @Nullable String service,
             boolean amongServing,
             PartitionSettings settings,
             @Nullable HandoffSettings handoff) {
-        this.host = host;
+        this.context = context;
+        this.callbacks = callbacks;
         this.node = node;
         this.name = name;
         this.service = service;
-        this.joined = host.context().lifecycle().reads().isOpen();
+        this.joined = context.lifecycle().reads().isOpen();
         this.map = PartitionMap.of(
-                host.members().all(),
+                context.members().all(),
                 settings,
                 amongServing ? all -> ServingMembers.of(select(all), settings) : this::select);
-        this.nextRefresh = host.loop().nanoTime();
-        this.handoff = handoff == null ? null : new HandoffDriver(host, handoff, map, node);
-        this.requests = new KeyRequests(host, name, this::current);
-        this.participation = new Participation(host, name);
-        this.closedFuture = host.loop().promise();
+        this.nextRefresh = context.loop().nanoTime();
+        this.handoff = handoff == null ? null : new HandoffDriver(context, handoff, map, node);
+        this.requests = new KeyRequests(context, name, this::current);
+        this.participation = new Participation(context, name);
+        this.closedFuture = context.loop().promise();
     }
 
     /** Begins to follow the service that selects the members, if there is one. Any thread. */
     void followService() {
         if (service != null) {
-            following = host.context().feature(NodeServices.class).follow(service, this::onMembersChanged);
+            following = context.feature(NodeServices.class).follow(service, this::onMembersChanged);
         }
     }
 
@@ -151,7 +156,7 @@ final class LivePartitions implements Partitions {
 
     /** Returns whether the map has a handoff, and can assign partitions to this member. */
     boolean isExpectedToHold() {
-        return handoff != null && map.members().contains(host.name());
+        return handoff != null && map.members().contains(context.name());
     }
 
     /** Applies the selections that the settings cannot express. Any thread. */
@@ -162,7 +167,7 @@ final class LivePartitions implements Partitions {
         if (service == null) {
             return members.toList();
         }
-        NodeServices services = host.context().feature(NodeServices.class);
+        NodeServices services = context.feature(NodeServices.class);
         Set<String> listed = services.knownInstances(service).stream()
                 .map(ServiceInstance::member)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
@@ -197,7 +202,7 @@ final class LivePartitions implements Partitions {
         if (ended.complete(null)) {
             following.close();
             node.remove(this);
-            host.promises().complete(closedFuture, null);
+            context.promises().complete(closedFuture, null);
         }
     }
 
@@ -205,21 +210,21 @@ final class LivePartitions implements Partitions {
     void onMembersChanged() {
         if (!scheduled) {
             scheduled = true;
-            host.loop()
+            context.loop()
                     .schedule(
-                            this::refresh, Math.max(0, nextRefresh - host.loop().nanoTime()));
+                            this::refresh, Math.max(0, nextRefresh - context.loop().nanoTime()));
         }
     }
 
     private void refresh() {
         scheduled = false;
-        if (ended.isDone() || host.loop().stopped()) {
+        if (ended.isDone() || context.loop().stopped()) {
             return;
         }
         PartitionMap before = map;
-        PartitionMap after = before.withMembers(host.members().all());
+        PartitionMap after = before.withMembers(context.members().all());
         map = after;
-        joined = joined || !host.context().lifecycle().reads().postpones(onJoined);
+        joined = joined || !context.lifecycle().reads().postpones(onJoined);
         long pause = Math.max(
                 MIN_PAUSE_NANOS, PAUSE_NANOS_PER_MEMBER * after.members().size());
         if (!after.equals(before)) {
@@ -228,7 +233,7 @@ final class LivePartitions implements Partitions {
                     PAUSE_NANOS_PER_COPY * after.count() * after.settings().replicas());
             watches.forEach(watch -> watch.queue.offer(after));
         }
-        nextRefresh = host.loop().nanoTime() + pause;
+        nextRefresh = context.loop().nanoTime() + pause;
         warned.retainAll(mapWarnings(after));
         lasting.retainAll(mapWarnings(after));
         if (!lookDue) {
@@ -267,20 +272,20 @@ final class LivePartitions implements Partitions {
      */
     private boolean seeksHeir() {
         if (heirSearch == null && leaving && map.members().isEmpty()) {
-            heirSearch = host.context().askSeeds(HEIR_SEARCH_NANOS);
+            heirSearch = context.askSeeds(HEIR_SEARCH_NANOS);
             var _ = heirSearch.thenRun(this::onMembersChanged);
         }
         return heirSearch != null && !heirSearch.isDone();
     }
 
     private void logLastingWarnings() {
-        boolean ready = host.context().lifecycle().phase() == Phase.READY && !leaving && !closed;
+        boolean ready = context.lifecycle().phase() == Phase.READY && !leaving && !closed;
         List<String> fresh = mapWarnings(map);
         fresh.removeAll(warned);
         List<String> due = fresh.stream().filter(lasting::contains).toList();
         if (ready && !due.isEmpty()) {
             String more = due.size() == 1 ? "" : " (and " + (due.size() - 1) + " more in map().warnings())";
-            log.warn("{}: partitions: {}{}", host.name(), due.get(0), more);
+            log.warn("{}: partitions: {}{}", context.name(), due.get(0), more);
             warned.addAll(due);
             fresh.removeAll(due);
         }
@@ -290,7 +295,7 @@ final class LivePartitions implements Partitions {
         }
         lookDue = !fresh.isEmpty() && !closed;
         if (lookDue) {
-            host.loop().schedule(this::logLastingWarnings, WARNING_NANOS);
+            context.loop().schedule(this::logLastingWarnings, WARNING_NANOS);
         }
     }
 
@@ -310,8 +315,8 @@ final class LivePartitions implements Partitions {
         if (joined) {
             return map;
         }
-        host.context().lifecycle().reads().check();
-        return map.withMembers(host.members().all());
+        context.lifecycle().reads().check();
+        return map.withMembers(context.members().all());
     }
 
     /** Returns the map that the handoff follows, even before the join. */
@@ -320,7 +325,7 @@ final class LivePartitions implements Partitions {
     }
 
     List<Integer> owned() {
-        return map.ownedBy(host.name());
+        return map.ownedBy(context.name());
     }
 
     @Override
@@ -331,12 +336,12 @@ final class LivePartitions implements Partitions {
     @Override
     public boolean isMine(String key) {
         PartitionMap current = map();
-        return current.owns(host.name(), current.partition(key));
+        return current.owns(context.name(), current.partition(key));
     }
 
     @Override
     public List<Integer> mine() {
-        return map().ownedBy(host.name());
+        return map().ownedBy(context.name());
     }
 
     @Override
@@ -344,9 +349,9 @@ final class LivePartitions implements Partitions {
         if (handoff != null) {
             node.refuseOwnBuilder(name);
         }
-        host.context().lifecycle().beginJoin();
-        CompletableFuture<Void> result = host.promises().make();
-        host.loop().command(() -> {
+        context.lifecycle().beginJoin();
+        CompletableFuture<Void> result = context.promises().make();
+        context.loop().command(() -> {
             awaitingLoads.add(result);
             if (awaitingLoads.size() == 1) {
                 checkLoads();
@@ -361,19 +366,19 @@ final class LivePartitions implements Partitions {
         }
         if (closed || leaving) {
             failLoads(Verdict.REFUSED, "are closed, or their member is shutting down");
-        } else if (handoff != null && owned().stream().anyMatch(handoff::hasFailedToLoad)) {
+        } else if (handoff != null && owned().stream().anyMatch(handoff.application::keepsFailingWithoutData)) {
             failLoads(Verdict.NOT_NOW, "have not all loaded, because onAcquire has thrown an exception: see the log");
         } else if (!isLoaded()) {
-            host.loop().schedule(this::checkLoads, LOADED_POLL_NANOS);
+            context.loop().schedule(this::checkLoads, LOADED_POLL_NANOS);
         } else {
-            awaitingLoads.forEach(future -> host.promises().complete(future, null));
+            awaitingLoads.forEach(future -> context.promises().complete(future, null));
             awaitingLoads.clear();
         }
     }
 
     private void failLoads(Verdict verdict, String problem) {
         IllegalStateException failure = new HearsayStateException(verdict, "partitions '" + name + "' " + problem);
-        awaitingLoads.forEach(future -> host.promises().fail(future, failure));
+        awaitingLoads.forEach(future -> context.promises().fail(future, failure));
         awaitingLoads.clear();
     }
 
@@ -389,7 +394,7 @@ final class LivePartitions implements Partitions {
         Watch watch = new Watch(requireNonNull(listener, "listener is null"));
         watches.add(watch);
         // The map may have changed before the watch was in the list.
-        host.loop().execute(() -> watch.queue.offer(map));
+        context.loop().execute(() -> watch.queue.offer(map));
         return watch.queue;
     }
 
@@ -397,7 +402,7 @@ final class LivePartitions implements Partitions {
     public List<String> warnings() {
         List<String> all = mapWarnings(map);
         if (handoff != null) {
-            all.addAll(handoff.warnings());
+            all.addAll(handoff.log.warnings());
         }
         return List.copyOf(all);
     }
@@ -408,9 +413,9 @@ final class LivePartitions implements Partitions {
         requireNonNull(type, "type is null");
         requireNonNull(payload, "payload is null");
         node.refuseOwnBuilder(name);
-        host.context().lifecycle().beginJoin();
+        context.lifecycle().beginJoin();
         // A key has no owner before the join, which may outlast the request's timeout.
-        host.context().lifecycle().awaitJoin();
+        context.lifecycle().awaitJoin();
         return closed
                 ? CompletableFuture.failedFuture(
                         new HearsayStateException(Verdict.REFUSED, new Subject(name) + " are closed"))
@@ -427,14 +432,14 @@ final class LivePartitions implements Partitions {
             return CompletableFuture.failedFuture(
                     new HearsayStateException(Verdict.REFUSED, new Subject(name) + " are closed"));
         }
-        host.context().lifecycle().awaitJoin();
-        if (!host.context().lifecycle().reads().isOpen()) {
+        context.lifecycle().awaitJoin();
+        if (!context.lifecycle().reads().isOpen()) {
             // The map of a member that has not joined names the wrong replicas.
             return CompletableFuture.failedFuture(
                     new HearsayStateException(Verdict.NOT_NOW, "this member has not joined its cluster yet"));
         }
         PartitionMap current = map();
-        return host.context()
+        return context
                 .feature(Requests.class)
                 .request(current.ownersOf(current.partition(key)), needed, type, payload);
     }
@@ -448,7 +453,7 @@ final class LivePartitions implements Partitions {
     public synchronized void close() {
         if (!closed) {
             detach();
-            host.loop().submit(this::handOverAndEnd);
+            context.loop().submit(this::handOverAndEnd);
         }
     }
 
@@ -456,7 +461,7 @@ final class LivePartitions implements Partitions {
         leaving = true;
         if (handoff == null) {
             end();
-        } else if (!host.loop().stopped()) {
+        } else if (!context.loop().stopped()) {
             node.onClosing(this);
             var _ = handoff.close().thenRun(this::end);
         }
@@ -473,8 +478,7 @@ final class LivePartitions implements Partitions {
         private PartitionMap told = map;
 
         Watch(Consumer<? super PartitionChange> listener) {
-            this.queue =
-                    new ListenerQueue<>(next -> tell(listener, next), 1, host.callbacks(), () -> watches.remove(this));
+            this.queue = new ListenerQueue<>(next -> tell(listener, next), 1, callbacks, () -> watches.remove(this));
         }
 
         private void tell(Consumer<? super PartitionChange> listener, PartitionMap next) {

@@ -41,7 +41,7 @@ public final class NodePartitions implements Partitions.Lifecycle, OwnedKeys, Ha
     final EnumCounters<HandoffLog.Count> counters = new EnumCounters<>("hearsay.", HandoffLog.Count.class);
     final OpenRequests openRequests;
 
-    private final Host host;
+    private final FeatureContext context;
     private final Arrival arrival;
     private final Serving serving;
 
@@ -78,9 +78,9 @@ public final class NodePartitions implements Partitions.Lifecycle, OwnedKeys, Ha
 
     /** Starts nothing; any thread. */
     public NodePartitions(FeatureContext context) {
-        this.host = new Host(context, context.callbacks());
+        this.context = context;
         this.openRequests = new OpenRequests(context.setup().messages().maxRequestsInFlight());
-        this.arrival = new Arrival(host, this::onMembersChanged);
+        this.arrival = new Arrival(context, this::onMembersChanged);
         this.serving = context.lifecycle().serving();
         serving.observe(this::onMembersChanged);
     }
@@ -112,7 +112,7 @@ public final class NodePartitions implements Partitions.Lifecycle, OwnedKeys, Ha
 
     /** Returns a builder for one more map; any thread. */
     public Partitions.Builder builder() {
-        return new PartitionsBuilder(host, this);
+        return new PartitionsBuilder(context, this);
     }
 
     /** Any thread. Throws {@link IllegalStateException} if the handoff's name is in use, or does not fit in the tags. */
@@ -133,21 +133,21 @@ public final class NodePartitions implements Partitions.Lifecycle, OwnedKeys, Ha
                 reserveTagsFor(partitions);
             }
             if (partitions.isListedInTag()) {
-                host.members().onRetag();
+                context.members().onRetag();
             }
             partitions.followService();
             open.add(partitions);
             if (handoff != null) {
-                host.loop().execute(() -> install(name, handoff));
+                context.loop().execute(() -> install(name, handoff));
                 if (registered.add(name)) {
                     register(name);
                 }
                 if (partitions.isListedInTag()) {
-                    host.loop().execute(this::updateTags);
+                    context.loop().execute(this::updateTags);
                 }
             }
         }
-        host.loop().execute(partitions::onMembersChanged);
+        context.loop().execute(partitions::onMembersChanged);
     }
 
     /**
@@ -197,7 +197,7 @@ public final class NodePartitions implements Partitions.Lifecycle, OwnedKeys, Ha
             // This is enough for the tag of a leave, or to move any one name from the list to a tag of its own.
             tags.put(closedTag(""), "11");
         }
-        host.context().feature(TagRoom.class).reserve(tags);
+        context.feature(TagRoom.class).reserve(tags);
         unlistedNames.addAll(unlisted);
     }
 
@@ -238,7 +238,7 @@ public final class NodePartitions implements Partitions.Lifecycle, OwnedKeys, Ha
 
     private void handle(
             String prefix, String name, BiFunction<HandoffDriver, Request<byte[]>, CompletableFuture<byte[]>> handler) {
-        host.context()
+        context
                 .onRequest(
                         RequestType.of(prefix + name),
                         request -> handler.apply(requireNonNull(handoffs.get(name)), request));
@@ -257,7 +257,7 @@ public final class NodePartitions implements Partitions.Lifecycle, OwnedKeys, Ha
                 closedNames.add(partitions.name());
             }
             // Later, because a successor with the same name may be next in the loop's queue.
-            host.loop().execute(this::updateTags);
+            context.loop().execute(this::updateTags);
         }
     }
 
@@ -269,7 +269,7 @@ public final class NodePartitions implements Partitions.Lifecycle, OwnedKeys, Ha
             }
         }
         if (closing.remove(partitions)) {
-            host.loop().execute(this::updateTags);
+            context.loop().execute(this::updateTags);
         }
     }
 
@@ -279,10 +279,10 @@ public final class NodePartitions implements Partitions.Lifecycle, OwnedKeys, Ha
             switch (event) {
                 case Event.MemberEvent _ -> onMembersChanged();
                 case Event.LocalPause pause ->
-                    host.loop().execute(() -> openHandoffs().forEach(handoff -> handoff.onPause(pause.nanos())));
+                    context.loop().execute(() -> openHandoffs().forEach(handoff -> handoff.onPause(pause.nanos())));
                 case Event.ReachChanged changed -> {
                     boolean alone = changed.reach() == Reach.ALONE;
-                    host.loop().execute(() -> openHandoffs().forEach(handoff -> handoff.onAlone(alone)));
+                    context.loop().execute(() -> openHandoffs().forEach(handoff -> handoff.onAlone(alone)));
                 }
                 default -> {}
             }
@@ -301,7 +301,7 @@ public final class NodePartitions implements Partitions.Lifecycle, OwnedKeys, Ha
         for (LivePartitions partitions : open) {
             HandoffDriver handoff = partitions.handoff();
             if (handoff != null) {
-                handoff.addGauges(gauges, partitions.owned());
+                handoff.application.addGauges(gauges, partitions.owned());
             }
         }
         gauges.addTo(figures);
@@ -311,13 +311,13 @@ public final class NodePartitions implements Partitions.Lifecycle, OwnedKeys, Ha
         open.forEach(LivePartitions::onMembersChanged);
         if (withdrawn || !closedNames.isEmpty() || !closing.isEmpty() || state() != Serving.State.READY) {
             // The application may have replaced the tags.
-            host.loop().execute(this::updateTags);
+            context.loop().execute(this::updateTags);
         }
     }
 
     /** This member enters or leaves a map, or its mark changes. */
     void onParticipationChanged() {
-        host.members().onRetag();
+        context.members().onRetag();
         updateTags();
         open.forEach(LivePartitions::onMembersChanged);
     }
@@ -336,12 +336,12 @@ public final class NodePartitions implements Partitions.Lifecycle, OwnedKeys, Ha
 
     @Override
     public CompletableFuture<Void> handOver() {
-        CompletableFuture<Void> result = host.promises().make();
-        host.loop().submit(() -> {
-            if (!host.loop().stopped()) {
+        CompletableFuture<Void> result = context.promises().make();
+        context.loop().submit(() -> {
+            if (!context.loop().stopped()) {
                 withdrawn |= !handoffs.isEmpty();
                 var _ = beginHandoff(partitions -> partitions.leave(Long.MAX_VALUE))
-                        .thenRun(() -> host.promises().complete(result, null));
+                        .thenRun(() -> context.promises().complete(result, null));
             }
         });
         return result;
@@ -409,19 +409,19 @@ public final class NodePartitions implements Partitions.Lifecycle, OwnedKeys, Ha
 
     /** Takes this node into and out of maps by tags. The status "leaving" would not do: it ends by itself, and joiners miss it. */
     private void updateTags() {
-        ClusterMember self = host.members().self();
-        if (host.loop().stopped() || self.restarting() || !self.status().live()) {
+        ClusterMember self = context.members().self();
+        if (context.loop().stopped() || self.restarting() || !self.status().live()) {
             return;
         }
         // The closed maps that find no room yet stay in the list, until earlier ones have handed over.
         int announced = closing.size();
-        while (announced > 1 && !host.context().setup().metadata().fits(tags(self, announced))) {
+        while (announced > 1 && !context.setup().metadata().fits(tags(self, announced))) {
             announced--;
         }
         Map<String, String> tags = tags(self, announced);
         if (!tags.equals(self.tags())) {
-            TagRoom room = host.context().feature(TagRoom.class);
-            host.loop().turn((node, now, out) -> node.updateMeta(room.encode(tags, node), now, out));
+            TagRoom room = context.feature(TagRoom.class);
+            context.loop().turn((node, now, out) -> node.updateMeta(room.encode(tags, node), now, out));
         }
     }
 

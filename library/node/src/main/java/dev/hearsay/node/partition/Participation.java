@@ -1,6 +1,7 @@
 package dev.hearsay.node.partition;
 
 import dev.hearsay.api.partition.PartitionMap;
+import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.Serving;
 import dev.hearsay.node.feature.Serving.State;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import java.util.Optional;
  * loop, unless stated otherwise.
  */
 final class Participation {
-    private final Host host;
+    private final FeatureContext context;
     private final Serving serving;
     private final boolean entities;
     private State state = State.READY;
@@ -25,9 +26,9 @@ final class Participation {
     private volatile boolean awaited;
 
     /** Any thread. */
-    Participation(Host host, String name) {
-        this.host = host;
-        this.serving = host.context().lifecycle().serving();
+    Participation(FeatureContext context, String name) {
+        this.context = context;
+        this.serving = context.lifecycle().serving();
         this.entities = new Subject(name).isEntities();
         this.standsBack = currentState() != State.READY;
     }
@@ -66,8 +67,8 @@ final class Participation {
     private boolean hasBetterMember(PartitionMap map, State own) {
         return own != State.READY
                 && map.members().stream()
-                        .filter(name -> !name.equals(host.name()))
-                        .map(host.members()::find)
+                        .filter(name -> !name.equals(context.name()))
+                        .map(context.members()::find)
                         .flatMap(Optional::stream)
                         .anyMatch(member -> HoldsTag.state(member).compareTo(own) < 0);
     }

@@ -31,13 +31,14 @@ final class PartitionChecks {
         if (handoff == null) {
             return;
         }
-        handoff.warnings()
+        handoff.log
+                .warnings()
                 .forEach(warning -> checkup.problem(
                         "partitions_unserved", warning, "run the handoff on all members that the map selects"));
-        if (!handoff.obstacle().isEmpty()) {
+        if (!handoff.log.obstacle().isEmpty()) {
             checkup.problem(
                     "partitions_stalled",
-                    "the handoff of " + key(partitions) + " waits: " + handoff.obstacle(),
+                    "the handoff of " + key(partitions) + " waits: " + handoff.log.obstacle(),
                     "compare the map's settings with that member's, and read its log");
         }
     }

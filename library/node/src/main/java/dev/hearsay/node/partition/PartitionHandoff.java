@@ -463,7 +463,7 @@ final class PartitionHandoff {
             List<Holder> awaited = stopped.successors.stream()
                     .filter(holder -> holder.until() - clock.nanos() > 0)
                     .toList();
-            return asked.emptyReply(self).withUnmoved(unmoved).withHolders(awaited);
+            return asked.emptyReply(self, unmoved, awaited);
         }
         if (asked.keyspace() != Inventory.keyspace(map) || peers.awaitsNewsOf(from)) {
             // This node could not tell later askers about an unknown one, so that one has to wait.

@@ -10,6 +10,7 @@ import dev.hearsay.api.partition.PartitionSettings;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.QueuingHandler;
+import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.request.Interception;
 import dev.hearsay.node.request.Requests;
 import java.time.Duration;
@@ -31,9 +32,10 @@ final class PartitionsBuilder implements Partitions.Builder {
     private static final int MAX_NAME_BYTES = 128;
     private static final Duration MAX_TIME = Duration.ofDays(1);
 
+    private final FeatureContext context;
     private final NodePartitions node;
     private final Map<String, KeyCall.Handler<?, ?>> handlers = new TreeMap<>();
-    private Host host;
+    private Callbacks callbacks;
     private String name = "default";
     private @Nullable Duration leaveTimeout;
     private Duration failoverDelay = Duration.ofSeconds(15);
@@ -55,9 +57,10 @@ final class PartitionsBuilder implements Partitions.Builder {
     private boolean amongServing;
     private PartitionSettings settings = PartitionSettings.DEFAULT;
 
-    PartitionsBuilder(Host host, NodePartitions node) {
-        this.host = host;
+    PartitionsBuilder(FeatureContext context, NodePartitions node) {
+        this.context = context;
         this.node = node;
+        this.callbacks = context.callbacks();
     }
 
     @Override
@@ -195,11 +198,11 @@ final class PartitionsBuilder implements Partitions.Builder {
     private <Q, R> Partitions.Builder addHandler(RequestType<Q, R> type, KeyHandler<Q, CompletionStage<R>> handler) {
         requireNonNull(type, "type is null");
         requireNonNull(handler, "handler is null");
-        Interception interception = host.context().feature(Interception.class);
+        Interception interception = context.feature(Interception.class);
         KeyHandler<Q, CompletionStage<R>> intercepted = handler instanceof QueuingHandler
                 ? handler
                 : request -> interception.handle(type.name(), request, () -> handler.handle(request));
-        BiConsumer<String, Throwable> onFailure = (from, failure) -> host.context()
+        BiConsumer<String, Throwable> onFailure = (from, failure) -> context
                 .feature(Requests.class)
                 .onCarriedHandlerFailed("request '" + type.name() + "' to " + new Subject(name), from, failure);
         if (handlers.putIfAbsent(type.name(), new KeyCall.Handler<>(type, intercepted, onFailure)) != null) {
@@ -264,15 +267,14 @@ final class PartitionsBuilder implements Partitions.Builder {
 
     @Override
     public Partitions.Builder executor(Executor executor) {
-        Callbacks callbacks = host.callbacks().withExecutor(requireNonNull(executor, "executor is null"));
-        host = host.withCallbacks(callbacks);
+        callbacks = callbacks.withExecutor(requireNonNull(executor, "executor is null"));
         return this;
     }
 
     @Override
     public Partitions build() {
-        if (host.context().closed()) {
-            throw host.promises().closedFailure(": partitions need a running member");
+        if (context.closed()) {
+            throw context.promises().closedFailure(": partitions need a running member");
         }
         if (loadConcurrency != null && loadConcurrency > concurrency) {
             throw new IllegalArgumentException(
@@ -296,10 +298,12 @@ final class PartitionsBuilder implements Partitions.Builder {
                         leaveTimeout,
                         failoverDelay,
                         concurrency,
-                        loadConcurrency != null ? loadConcurrency : Math.max(1, concurrency / 2))
+                        loadConcurrency != null ? loadConcurrency : Math.max(1, concurrency / 2),
+                        callbacks)
                 : null;
         PartitionSettings selection = amongHolders ? HoldsTag.select(settings, name) : settings;
-        LivePartitions partitions = new LivePartitions(host, node, name, service, amongServing, selection, handoff);
+        LivePartitions partitions =
+                new LivePartitions(context, callbacks, node, name, service, amongServing, selection, handoff);
         node.add(partitions);
         return partitions;
     }

@@ -1,16 +1,18 @@
 package dev.hearsay.node.partition;
 
+import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.message.UnsupportedMemberException;
 import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.LinkCount;
+import dev.hearsay.node.runtime.HeapBudget;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A handoff's requests: their names, timeouts and turns. Runs on the loop, and completes there. */
+/** A handoff's requests: their names, limits and turns. Runs on the loop. */
 final class Routes {
     static final String INVENTORY = "hearsay.partitions.inventory/";
     static final String TAKE = "hearsay.partitions.take/";
@@ -27,11 +29,7 @@ final class Routes {
     /** It gets one look for so many bytes, and then goes anyway: the application may keep the links busy. A guess. */
     private static final int BYTES_PER_LOOK = 1000;
 
-    private final Host host;
-
-    Routes(Host host) {
-        this.host = host;
-    }
+    private Routes() {}
 
     /** Returns whether a request failed because the member runs no such handoff. */
     static boolean absent(Throwable failure) {
@@ -39,9 +37,9 @@ final class Routes {
         return cause instanceof NoHandlerException || cause instanceof UnsupportedMemberException;
     }
 
-    /** Sends a request over the link to the member. */
-    CompletableFuture<byte[]> request(String member, String name, byte[] payload) {
-        return host.onLoop(host.context().request(member, timed(RequestType.of(name), name), payload));
+    static MessageConfig limits(FeatureContext context) {
+        return HeapBudget.forTransfers(
+                context.setup().messages(), context.loop().maxHeapBytes());
     }
 
     static RequestType<byte[], byte[]> timed(RequestType<byte[], byte[]> type, String name) {
@@ -49,20 +47,14 @@ final class Routes {
     }
 
     /**
-     * Completes with a reply that is sent again, once nothing waits for this node's links. Several large states at once can
+     * Sends a reply again, once nothing waits for this node's links. Several large states at once can
      * fill a slow uplink for so long that each of their links looks dead, and they would fail together each time.
      */
-    CompletableFuture<byte[]> inTurn(byte[] reply) {
-        CompletableFuture<byte[]> turn = new CompletableFuture<>();
-        awaitTurn(() -> turn.complete(reply), reply.length / BYTES_PER_LOOK);
-        return turn;
-    }
-
-    private void awaitTurn(Runnable send, int looks) {
-        if (looks == 0 || host.context().links().counters.get(LinkCount.LINK_BYTES_QUEUED) < Frame.PIECE_BYTES) {
+    static void sendInTurn(FeatureContext context, int bytes, Runnable send) {
+        if (bytes < BYTES_PER_LOOK || context.links().counters.get(LinkCount.LINK_BYTES_QUEUED) < Frame.PIECE_BYTES) {
             send.run();
         } else {
-            host.loop().schedule(() -> awaitTurn(send, looks - 1), TURN_NANOS);
+            context.loop().schedule(() -> sendInTurn(context, bytes - BYTES_PER_LOOK, send), TURN_NANOS);
         }
     }
 }

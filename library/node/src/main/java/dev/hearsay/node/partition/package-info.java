@@ -7,3 +7,4 @@
 package dev.hearsay.node.partition;
 
 import org.jspecify.annotations.NullMarked;
+
