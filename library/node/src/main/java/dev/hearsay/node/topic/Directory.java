@@ -1,6 +1,5 @@
 package dev.hearsay.node.topic;
 
-import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.ProcessId;
@@ -11,6 +10,7 @@ import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
 import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.Locality;
@@ -117,28 +117,8 @@ public final class Directory {
         return context.lifecycle().hasArrived();
     }
 
-    /** Returns whether a publish waits for the member to find its cluster, however long that takes. */
-    boolean suspendsTimeouts() {
-        return context.lifecycle().suspendsTimeouts();
-    }
-
-    void whenComplete(Runnable action) {
-        context.lifecycle().when(this::isComplete, action);
-    }
-
-    /** Returns whether this member's graceful shutdown has begun. */
-    boolean isStopping() {
-        return context.lifecycle().phase().compareTo(Phase.DRAINING) >= 0;
-    }
-
-    /** Returns whether the time for this member's last writes has passed. */
-    boolean isHandingOff() {
-        return context.lifecycle().phase().compareTo(Phase.HANDING_OFF) >= 0;
-    }
-
-    /** Says why the directory is not complete. */
-    String obstacle() {
-        return context.lifecycle().reason();
+    NodeLifecycle lifecycle() {
+        return context.lifecycle();
     }
 
     String self() {

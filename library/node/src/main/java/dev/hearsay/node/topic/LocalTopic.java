@@ -16,6 +16,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -163,7 +164,7 @@ final class LocalTopic {
                 || trees().stream().anyMatch(tree -> tree.hasEdge(member));
     }
 
-    void publish(Batch batch, Topics.Outcome outcome) {
+    void publish(Batch batch, Consumer<@Nullable Exception> outcome) {
         if (own == null) {
             Directory directory = context.directory();
             own = new BroadcastTree(context, this, new StreamId(name, directory.self(), directory.newSession()));

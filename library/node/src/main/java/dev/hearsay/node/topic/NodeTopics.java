@@ -99,15 +99,15 @@ public final class NodeTopics implements HandsOver {
 
     @Override
     public void addFigures(Map<String, Object> figures) {
-        topics.addFigures(figures);
+        topics.context.counters().addTo(figures);
     }
 
     @Override
     public Step begin(Stage stage, TimeLeft time) {
         switch (stage) {
-            case MOVE_PARTITIONS -> topics.limitPublishes(time.publishNanos());
+            case MOVE_PARTITIONS -> topics.context.publishLimit().allow(time.publishNanos());
             case FINISH_LISTENERS, AWAIT_FRAMEWORK -> {
-                topics.limitPublishes(time.publishNanos());
+                topics.context.publishLimit().allow(time.publishNanos());
                 topics.finish(context.callbacks().work());
             }
             case LAST_WRITES -> {
@@ -144,7 +144,7 @@ public final class NodeTopics implements HandsOver {
 
     /** Any thread. */
     private synchronized void onUnreadable(String topic, TopicMessage<?> message, Throwable cause) {
-        topics.countUnreadable();
+        topics.context.counters().add(TopicCount.MISSED, 1);
         if (unreadableLines.pass(context.loop().nanoTime())) {
             log.warn(
                     "the codec of topic '{}' cannot read message {} of '{}', so its listener gets a gap{}",

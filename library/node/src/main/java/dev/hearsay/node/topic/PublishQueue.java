@@ -5,7 +5,9 @@ import dev.hearsay.node.callback.PromiseGroup;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.runtime.CallLimiter;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +27,25 @@ final class PublishQueue {
 
     /** By topic, the waiting publication that further messages may join. */
     private final Map<String, Publication> open = new HashMap<>();
+
+    /** Messages of this node that become one {@link Batch}, and their futures. */
+    private static final class Publication {
+        final String topic;
+        final PromiseGroup futures;
+        final List<byte[]> payloads = new ArrayList<>();
+        long weight;
+
+        Publication(String topic, PromiseGroup futures) {
+            this.topic = topic;
+            this.futures = futures;
+        }
+
+        CompletableFuture<Void> add(byte[] payload) {
+            payloads.add(payload);
+            weight += Batch.weight(payload);
+            return futures.add();
+        }
+    }
 
     PublishQueue(FeatureContext context, Topics topics, PublishWindow window) {
         this.context = context;
@@ -47,13 +68,11 @@ final class PublishQueue {
                 return refuse(topic, window.rule());
             }
             Publication publication = open.get(topic);
-            if (publication != null && publication.hasRoomFor(payload)) {
-                publication.add(payload);
-                return publication.futures().add();
+            if (publication != null && publication.weight + weight <= Batch.MAX_WEIGHT) {
+                return publication.add(payload);
             }
             publication = new Publication(topic, context.promises().makeGroup(CALL));
-            publication.add(payload);
-            future = publication.futures().add();
+            future = publication.add(payload);
             if (future.isDone()) {
                 return future; // The member is closed.
             }
@@ -77,15 +96,16 @@ final class PublishQueue {
 
     private synchronized Publication take() {
         Publication oldest = waiting.remove();
-        open.remove(oldest.topic(), oldest);
+        open.remove(oldest.topic, oldest);
         return oldest;
     }
 
     private void publishOldest() {
         Publication publication = take();
-        String topic = publication.topic();
-        PromiseGroup futures = publication.futures();
-        Batch batch = publication.batch();
+        // The callback must not keep the payloads.
+        String topic = publication.topic;
+        PromiseGroup futures = publication.futures;
+        Batch batch = Batch.of(publication.payloads);
         long weight = batch.weight();
         limiter.leave(CallLimiter.Kind.PUBLISH, weight);
         topics.publish(topic, batch, failure -> {

@@ -2,6 +2,7 @@ package dev.hearsay.node.topic;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.internal.HearsayStateException;
 import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.api.message.MessageConfig;
@@ -11,6 +12,7 @@ import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.RunningWork;
+import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Link;
 import dev.hearsay.node.link.Links;
@@ -25,6 +27,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The topics that a node subscribes or publishes to. Routes commands and frames to them, and bounds their memory. */
@@ -32,14 +35,7 @@ public final class Topics implements Links.Receiver {
     /** How often old messages are dropped and announcements repeated. A guess. */
     private static final long SWEEP_NANOS = 30_000_000_000L;
 
-    /** Hears once how publishing has ended. */
-    @FunctionalInterface
-    public interface Outcome {
-        /** The failure is null after success. */
-        void accept(@Nullable Exception failure);
-    }
-
-    private final TopicContext context;
+    final TopicContext context;
     private final Links links;
     private final MessageConfig config;
     private final BufferPool backlogs;
@@ -77,19 +73,11 @@ public final class Topics implements Links.Receiver {
         return new Inbox(listener, callbacks, context.counters(), Retention.maxBytes(config), backlogs.open());
     }
 
-    /** Counts a message that a listener's codec could not read. Any thread. */
-    public void countUnreadable() {
-        context.counters().add(TopicCount.MISSED, 1);
-    }
-
-    /** Adds the figures to a node's statistics. Any thread. */
-    public void addFigures(Map<String, Object> stats) {
-        context.counters().addTo(stats);
-    }
-
-    void publish(String name, Batch batch, Outcome outcome) {
+    /** The outcome hears once how publishing has ended: null after success. */
+    void publish(String name, Batch batch, Consumer<@Nullable Exception> outcome) {
+        NodeLifecycle lifecycle = context.directory().lifecycle();
         String self = context.directory().self();
-        if (sessionsEnded || context.directory().isHandingOff()) {
+        if (sessionsEnded || lifecycle.phase().compareTo(Phase.HANDING_OFF) >= 0) {
             outcome.accept(new HearsayStateException(
                     Verdict.REFUSED, "cannot publish to '" + name + "': member '" + self + "' is leaving or has left"));
             return;
@@ -103,7 +91,7 @@ public final class Topics implements Links.Receiver {
         evict();
         if (!awaitsDirectory && !context.directory().isComplete()) {
             awaitsDirectory = true;
-            context.directory().whenComplete(this::onDirectoryComplete);
+            lifecycle.when(lifecycle::hasArrived, this::onDirectoryComplete);
         }
     }
 
@@ -197,10 +185,6 @@ public final class Topics implements Links.Receiver {
                 topic.refresh(members);
             }
         }
-    }
-
-    void limitPublishes(long nanos) {
-        context.publishLimit().allow(nanos);
     }
 
     private void resetTimers() {

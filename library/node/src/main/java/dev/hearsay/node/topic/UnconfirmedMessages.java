@@ -6,6 +6,7 @@ import dev.hearsay.node.runtime.NodeLoop;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,7 @@ final class UnconfirmedMessages {
     private static final long EXTRA_NANOS = Duration.ofSeconds(30).toNanos();
 
     /** A batch, by its last message. A subscriber that catches up postpones the deadline. */
-    private record Pending(long sequence, long began, long deadline, Topics.Outcome outcome) {}
+    private record Pending(long sequence, long began, long deadline, Consumer<@Nullable Exception> outcome) {}
 
     private final NodeLoop loop;
     private final Directory directory;
@@ -39,12 +40,12 @@ final class UnconfirmedMessages {
         this.postponedUntil = loop.nanoTime();
     }
 
-    void await(long sequence, Topics.Outcome outcome) {
+    void await(long sequence, Consumer<@Nullable Exception> outcome) {
         pending.add(beginNow(sequence, outcome));
         setTimer();
     }
 
-    private Pending beginNow(long sequence, Topics.Outcome outcome) {
+    private Pending beginNow(long sequence, Consumer<@Nullable Exception> outcome) {
         long now = loop.nanoTime();
         long deadline = now + timeout.toNanos() + (directory.isComplete() ? 0 : EXTRA_NANOS);
         return new Pending(sequence, now, deadline, outcome);
@@ -52,7 +53,7 @@ final class UnconfirmedMessages {
 
     /** A shutdown postpones nothing, because a callback that waits for its publish holds up the handoff. */
     void onCatchingUp() {
-        if (!directory.isStopping()) {
+        if (!directory.lifecycle().phase().departing()) {
             postponedUntil = loop.nanoTime() + timeout.toNanos();
         }
     }
@@ -94,7 +95,7 @@ final class UnconfirmedMessages {
 
     private void expire() {
         cancelTimer = null;
-        if (directory.suspendsTimeouts()) {
+        if (directory.lifecycle().suspendsTimeouts()) {
             for (int left = pending.size(); left > 0; left--) {
                 Pending batch = pending.remove();
                 pending.add(beginNow(batch.sequence, batch.outcome));
@@ -115,7 +116,7 @@ final class UnconfirmedMessages {
         boolean shortened = loop.nanoTime() - batch.deadline < 0;
         String cause = directory.isComplete()
                 ? (shortened ? " in time for this member's shutdown" : " within " + timeout.toMillis() + " ms")
-                : ", and this member is not ready (" + directory.obstacle() + ")";
+                : ", and this member is not ready (" + directory.lifecycle().reason() + ")";
         return "no subscriber of '" + topic + "' confirmed the message" + cause + ": it may still arrive";
     }
 }
