@@ -2,6 +2,7 @@ package dev.hearsay.api;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.internal.Require;
 import dev.hearsay.core.Bytes;
 import java.time.Duration;
 import java.util.Arrays;
@@ -47,9 +48,7 @@ public record QueryRequest(
         if (timeout.isNegative()) {
             throw new IllegalArgumentException("timeout is " + timeout + ": must be zero or more");
         }
-        if (relayFactor < 0 || relayFactor > MAX_RELAYS) {
-            throw new IllegalArgumentException("relayFactor is " + relayFactor + ": must be 0 to " + MAX_RELAYS);
-        }
+        Require.range("relayFactor", relayFactor, 0, MAX_RELAYS);
     }
 
     /** Returns a question to all members, without a payload or acks. */

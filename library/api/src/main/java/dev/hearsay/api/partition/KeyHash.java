@@ -2,6 +2,8 @@ package dev.hearsay.api.partition;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.Fnv;
 import dev.hearsay.core.Prng;
 
 /** Maps a key to a partition. A text counts as its UTF-8 bytes. The results are the same in every release. */
@@ -18,9 +20,6 @@ public enum KeyHash {
     /** How many slots Redis Cluster has. */
     public static final int REDIS_SLOTS = 16_384;
 
-    private static final long FNV_BASIS = 0xcbf29ce484222325L;
-    private static final long FNV_PRIME = 0x100000001b3L;
-
     int partition(String key, int count) {
         return this == REDIS ? partition(key.getBytes(UTF_8), count) : scale(hash(key), count);
     }
@@ -35,23 +34,19 @@ public enum KeyHash {
 
     /** Allocates nothing for ASCII. */
     static long hash(String text) {
-        long hash = FNV_BASIS;
+        long hash = Fnv.START;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c >= 0x80) {
                 return hash(text.getBytes(UTF_8));
             }
-            hash = (hash ^ c) * FNV_PRIME;
+            hash = Fnv.octet(hash, c);
         }
         return Prng.mix(hash);
     }
 
     private static long hash(byte[] bytes) {
-        long hash = FNV_BASIS;
-        for (byte b : bytes) {
-            hash = (hash ^ (b & 0xff)) * FNV_PRIME;
-        }
-        return Prng.mix(hash);
+        return Prng.mix(Fnv.bytes(Fnv.START, Bytes.adopt(bytes)));
     }
 
     private static int slot(byte[] key) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.internal.HearsayStateException;
 import dev.hearsay.api.internal.JsonFields;
+import dev.hearsay.api.internal.Require;
 import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.core.Prng;
 import java.util.ArrayList;
@@ -146,9 +147,7 @@ public final class PartitionMap {
 
     /** Returns the replicas of a partition, the owner first. */
     public List<String> ownersOf(int partition) {
-        if (partition < 0 || partition >= count()) {
-            throw new IllegalArgumentException("partition is " + partition + ": must be 0 to " + (count() - 1));
-        }
+        Require.range("partition", partition, 0, count() - 1);
         return owners.get(partition);
     }
 

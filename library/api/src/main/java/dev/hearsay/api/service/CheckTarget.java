@@ -2,6 +2,7 @@ package dev.hearsay.api.service;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.internal.Require;
 import java.net.URI;
 import java.util.Collections;
 import java.util.List;

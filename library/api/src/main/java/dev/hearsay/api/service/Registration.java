@@ -2,6 +2,7 @@ package dev.hearsay.api.service;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.internal.Require;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

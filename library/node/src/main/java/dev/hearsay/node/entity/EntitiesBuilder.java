@@ -3,6 +3,7 @@ package dev.hearsay.node.entity;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.entity.Entities;
+import dev.hearsay.api.internal.Require;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.node.callback.BatchingExecutor;
@@ -90,21 +91,14 @@ final class EntitiesBuilder<E> implements Entities.Builder<E> {
 
     @Override
     public Entities.Builder<E> maxEntities(int count) {
-        maxEntities = checkCount("maxEntities", count);
+        maxEntities = Require.positive("maxEntities", count);
         return this;
     }
 
     @Override
     public Entities.Builder<E> concurrency(int keys) {
-        concurrency = checkCount("concurrency", keys);
+        concurrency = Require.positive("concurrency", keys);
         return this;
-    }
-
-    private static int checkCount(String what, int count) {
-        if (count < 1) {
-            throw new IllegalArgumentException(what + " is " + count + ": must be at least 1");
-        }
-        return count;
     }
 
     @Override

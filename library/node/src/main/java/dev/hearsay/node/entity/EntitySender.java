@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.entity.Entities;
 import dev.hearsay.api.internal.Encoding;
+import dev.hearsay.api.internal.Require;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.node.callback.EntityThread;
@@ -23,22 +24,16 @@ final class EntitySender<E> implements Entities<E> {
         requireNonNull(key, "key is null");
         requireNonNull(type, "type is null");
         requireNonNull(payload, "payload is null");
-        checkSize("key", key.getBytes(UTF_8).length, MAX_KEY_BYTES);
+        Require.size("key", key.getBytes(UTF_8).length, MAX_KEY_BYTES);
         byte[] bytes = Encoding.ofMessage(type.request(), payload);
-        checkSize("payload", bytes.length, MAX_PAYLOAD_BYTES);
+        Require.size("payload", bytes.length, MAX_PAYLOAD_BYTES);
         return partitions.request(key, Envelope.carrier(type), Envelope.request(bytes, EntityThread.isCurrent()));
     }
 
     @Override
     public CompletableFuture<Void> drop(String key) {
-        checkSize("key", requireNonNull(key, "key is null").getBytes(UTF_8).length, MAX_KEY_BYTES);
+        Require.size("key", requireNonNull(key, "key is null").getBytes(UTF_8).length, MAX_KEY_BYTES);
         return partitions.request(key, EntityHost.EXPIRE, new byte[0]).thenApply(empty -> null);
-    }
-
-    private static void checkSize(String what, int bytes, int most) {
-        if (bytes > most) {
-            throw new IllegalArgumentException(what + " has " + bytes + " bytes: must have at most " + most);
-        }
     }
 
     @Override

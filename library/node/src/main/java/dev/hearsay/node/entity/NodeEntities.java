@@ -1,8 +1,7 @@
 package dev.hearsay.node.entity;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.hearsay.api.entity.Entities;
+import dev.hearsay.api.internal.Require;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
@@ -47,11 +46,7 @@ public final class NodeEntities implements HandsOver {
     }
 
     private Partitions.Builder partitions(String name) {
-        int bytes = name.getBytes(UTF_8).length;
-        if (bytes == 0 || bytes > Entities.MAX_NAME_BYTES) {
-            throw new IllegalArgumentException(
-                    "name has " + bytes + " bytes: must have 1 to " + Entities.MAX_NAME_BYTES);
-        }
+        Require.length("name", name, Entities.MAX_NAME_BYTES);
         return context.feature(NodePartitions.class)
                 .builder()
                 .name(Subject.ENTITY_PREFIX + name)

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.internal.Encoding;
+import dev.hearsay.api.internal.Require;
 import dev.hearsay.api.lease.Claim;
 import dev.hearsay.api.lease.Holder;
 import dev.hearsay.api.lease.Lease;
@@ -428,12 +429,9 @@ public final class NodeLeases implements Leases, HandsOver {
     }
 
     private static String checkName(String name) {
-        byte[] bytes = requireNonNull(name, "name is null").getBytes(UTF_8);
-        if (bytes.length == 0 || bytes.length > MAX_NAME_BYTES) {
-            throw new IllegalArgumentException("name has " + bytes.length + " bytes: must have 1 to " + MAX_NAME_BYTES);
-        }
+        Require.length("name", requireNonNull(name, "name is null"), MAX_NAME_BYTES);
         // Others would see another name, and so no conflict.
-        if (!new String(bytes, UTF_8).equals(name)) {
+        if (!new String(name.getBytes(UTF_8), UTF_8).equals(name)) {
             throw new IllegalArgumentException("name has half of a surrogate pair: must be valid Unicode");
         }
         return name;

@@ -4,6 +4,7 @@ import static dev.hearsay.wire.binary.Width.U16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hearsay.api.internal.Encoding;
+import dev.hearsay.api.internal.Require;
 import dev.hearsay.api.message.HandlerFailedException;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.MessageConfig;
@@ -64,8 +65,8 @@ final class KeyRequests {
     /** See {@link Partitions#request}. Any thread. */
     <Q, R> CompletableFuture<R> start(String key, RequestType<Q, R> type, Q payload) {
         byte[] bytes = Encoding.ofMessage(type.request(), payload);
-        checkSize("key", key.getBytes(UTF_8).length, U16.max());
-        checkSize("payload", bytes.length, MAX_PAYLOAD_BYTES);
+        Require.size("key", key.getBytes(UTF_8).length, U16.max());
+        Require.size("payload", bytes.length, MAX_PAYLOAD_BYTES);
         byte[] body = new KeyCall(key, type.name(), bytes).encode();
         return context.feature(Interception.class).send(type.name(), headers -> {
             Search<R> search = new Search<>(map.get().partition(key), type, headers, body);
@@ -85,12 +86,6 @@ final class KeyRequests {
         var _ = Promises.outcome(search.result).whenComplete((reply, failure) -> open.remove(owner));
         if (!context.promises().post(CallLimiter.Kind.REQUEST, search.body.length, search::askOwner)) {
             search.refuse(context.name(), context.promises().limiter().refusal());
-        }
-    }
-
-    private static void checkSize(String what, int bytes, int most) {
-        if (bytes > most) {
-            throw new IllegalArgumentException(what + " has " + bytes + " bytes: must have at most " + most);
         }
     }
 

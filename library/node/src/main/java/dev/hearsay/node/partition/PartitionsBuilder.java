@@ -1,8 +1,8 @@
 package dev.hearsay.node.partition;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.internal.Require;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.KeyHandler;
 import dev.hearsay.api.partition.KeyHash;
@@ -214,11 +214,7 @@ final class PartitionsBuilder implements Partitions.Builder {
 
     @Override
     public Partitions.Builder name(String name) {
-        int bytes = requireNonNull(name, "name is null").getBytes(UTF_8).length;
-        if (bytes == 0 || bytes > MAX_NAME_BYTES) {
-            throw new IllegalArgumentException("name has " + bytes + " bytes: must have 1 to " + MAX_NAME_BYTES);
-        }
-        this.name = name;
+        this.name = Require.length("name", requireNonNull(name, "name is null"), MAX_NAME_BYTES);
         return this;
     }
 
@@ -243,21 +239,14 @@ final class PartitionsBuilder implements Partitions.Builder {
 
     @Override
     public Partitions.Builder concurrency(int calls) {
-        concurrency = checkCalls("concurrency", calls);
+        concurrency = Require.positive("concurrency", calls);
         return this;
     }
 
     @Override
     public Partitions.Builder loadConcurrency(int calls) {
-        loadConcurrency = checkCalls("loadConcurrency", calls);
+        loadConcurrency = Require.positive("loadConcurrency", calls);
         return this;
-    }
-
-    private static int checkCalls(String what, int calls) {
-        if (calls < 1) {
-            throw new IllegalArgumentException(what + " is " + calls + ": must be at least 1");
-        }
-        return calls;
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.internal.Encoding;
 import dev.hearsay.api.internal.ProtocolHandler;
+import dev.hearsay.api.internal.Require;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
@@ -117,9 +118,7 @@ public final class Requests implements HandsOver, Links.Receiver {
         Set<String> distinct = new LinkedHashSet<>(members);
         distinct.forEach(member -> requireNonNull(member, "a name in members is null"));
         distinct.forEach(member -> refuseOwnBuilder(member, type));
-        if (needed < 1) {
-            throw new IllegalArgumentException("needed is " + needed + ": must be at least 1");
-        }
+        Require.positive("needed", needed);
         byte[] body = encode("payload", type.request(), payload);
         return new QuorumCall<R>(promises, type.name(), distinct, needed)
                 .start(member -> interception.send(

@@ -7,6 +7,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.internal.Encoding;
 import dev.hearsay.api.internal.HearsayStateException;
+import dev.hearsay.api.internal.Require;
 import dev.hearsay.api.internal.Verdict;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.topic.Gap;
@@ -128,12 +129,8 @@ public final class NodeTopics implements HandsOver {
 
     /** See {@link Cluster#topic(String, Codec)}. Any thread. */
     public <T> Topic<T> topic(String name, Codec<T> codec) {
-        byte[] bytes = name.getBytes(UTF_8);
-        if (bytes.length == 0 || bytes.length > Topic.MAX_NAME_BYTES) {
-            throw new IllegalArgumentException(
-                    "topic name has " + bytes.length + " bytes: must have 1 to " + Topic.MAX_NAME_BYTES);
-        }
-        if (!new String(bytes, UTF_8).equals(name)) {
+        Require.length("topic name", name, Topic.MAX_NAME_BYTES);
+        if (!new String(name.getBytes(UTF_8), UTF_8).equals(name)) {
             throw new IllegalArgumentException("topic name has an unpaired surrogate: must be valid Unicode");
         }
         if (!context.members().self().capabilities().contains(Capability.STATE)) {

@@ -1,4 +1,4 @@
-package dev.hearsay.api.service;
+package dev.hearsay.api.internal;
 
 import static java.util.Objects.requireNonNull;
 
@@ -7,20 +7,42 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The rules that several values share. A message names field, value and rule. */
-final class Require {
+/** The rules that arguments and settings share. A message names field, value and rule. */
+public final class Require {
     private static final Pattern HOST =
             Pattern.compile("[\\w.-]+|[\\p{XDigit}.]*:[\\p{XDigit}.]*:[\\p{XDigit}.:]*(%[\\w.-]+)?");
 
     private Require() {}
 
-    static void range(String what, long value, long least, long most) {
+    public static void range(String what, long value, long least, long most) {
         if (value < least || value > most) {
             throw new IllegalArgumentException(what + " is " + value + ": must be " + least + " to " + most);
         }
     }
 
-    static void time(String what, Duration value, Duration least, Duration most) {
+    public static int positive(String what, int value) {
+        if (value < 1) {
+            throw new IllegalArgumentException(what + " is " + value + ": must be at least 1");
+        }
+        return value;
+    }
+
+    public static void size(String what, int bytes, int most) {
+        if (bytes > most) {
+            throw new IllegalArgumentException(what + " has " + bytes + " bytes: must have at most " + most);
+        }
+    }
+
+    /** Checks only the length of a name, in UTF-8. */
+    public static String length(String what, String name, int mostBytes) {
+        int bytes = Bytes.of(name).length();
+        if (bytes == 0 || bytes > mostBytes) {
+            throw new IllegalArgumentException(what + " has " + bytes + " bytes: must have 1 to " + mostBytes);
+        }
+        return name;
+    }
+
+    public static void time(String what, Duration value, Duration least, Duration most) {
         if (requireNonNull(value, what + " is null").compareTo(least) < 0 || value.compareTo(most) > 0) {
             throw new IllegalArgumentException(
                     what + " is " + shown(value) + ": must be " + shown(least) + " to " + shown(most));
@@ -31,18 +53,15 @@ final class Require {
         return time.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
     }
 
-    static void text(String what, String value, int mostBytes) {
+    public static void text(String what, String value, int mostBytes) {
         Bytes utf8 = Bytes.of(requireNonNull(value, () -> what + " is null"));
-        if (utf8.length() > mostBytes) {
-            throw new IllegalArgumentException(
-                    what + " has " + utf8.length() + " bytes: must have at most " + mostBytes);
-        }
+        size(what, utf8.length(), mostBytes);
         if (!utf8.text().equals(value)) {
             throw new IllegalArgumentException(what + " has half a surrogate pair: must be Unicode text");
         }
     }
 
-    static void name(String what, String value, int mostBytes) {
+    public static void name(String what, String value, int mostBytes) {
         text(what, value, mostBytes);
         if (value.isBlank()) {
             throw new IllegalArgumentException(what + " is empty: must have 1 to " + mostBytes + " bytes");
@@ -53,7 +72,7 @@ final class Require {
     }
 
     /** Returns the host without the brackets of an IPv6 address. */
-    static String host(String what, String value) {
+    public static String host(String what, String value) {
         name(what, value, 255);
         String bare = value.startsWith("[") && value.endsWith("]") ? value.substring(1, value.length() - 1) : value;
         if (!HOST.matcher(bare).matches()) {
