@@ -8,13 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /** Offers the loop's clock and timers as {@link NodeTime}. */
-final class LoopTime implements NodeTime, Feature {
-    private final FeatureContext context;
-
-    LoopTime(FeatureContext context) {
-        this.context = context;
-    }
-
+record LoopTime(FeatureContext context) implements NodeTime, Feature {
     @Override
     public long nanoTime() {
         return context.loop().nanoTime();

@@ -5,7 +5,7 @@ import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.EnumCounters;
 
 /** The metrics and conditions of one type. They name no key, because keys may be personal data. Thread-safe. */
-final class EntityReports {
+record EntityReports(FeatureContext context, String name, EnumCounters<Figure> figures) {
     /** The first two are gauges. */
     enum Figure {
         ENTITIES_LOADED,
@@ -14,16 +14,6 @@ final class EntityReports {
         ENTITY_LOADS_FAILED,
         ENTITY_REQUESTS_SHED,
         ENTITY_CALLS_ABANDONED
-    }
-
-    private final FeatureContext context;
-    private final String name;
-    private final EnumCounters<Figure> figures;
-
-    EntityReports(FeatureContext context, String name, EnumCounters<Figure> figures) {
-        this.context = context;
-        this.name = name;
-        this.figures = figures;
     }
 
     void add(Figure figure, int amount) {

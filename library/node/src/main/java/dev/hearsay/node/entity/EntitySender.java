@@ -12,13 +12,7 @@ import dev.hearsay.node.callback.EntityThread;
 import java.util.concurrent.CompletableFuture;
 
 /** What the application has of a type, whether or not its member owns keys. Thread-safe. */
-final class EntitySender<E> implements Entities<E> {
-    private final Partitions partitions;
-
-    EntitySender(Partitions partitions) {
-        this.partitions = partitions;
-    }
-
+record EntitySender<E>(Partitions partitions) implements Entities<E> {
     @Override
     public <Q, R> CompletableFuture<R> request(String key, RequestType<Q, R> type, Q payload) {
         requireNonNull(key, "key is null");

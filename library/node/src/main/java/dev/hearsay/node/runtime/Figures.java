@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A node's figures at one moment, copied cheaply on its loop. {@link #byName} names them only when somebody asks. */
-public final class Figures {
+public record Figures(Vitals vitals, StateVitals state, Counters counters, DropCounters drops, Traffic traffic) {
     /** Made when somebody first asks. */
     private static final class Names {
         static final List<String> TRAFFIC = Stream.of(Traffic.Kind.values())
@@ -38,29 +38,11 @@ public final class Figures {
         private Names() {}
     }
 
-    private final Vitals vitals;
-    private final Counters counters;
-    private final DropCounters drops;
-    private final Traffic traffic;
-    private final StateVitals state;
-
     /** Copies the counters. */
-    public Figures(Vitals vitals, StateVitals state, Counters counters, DropCounters drops, Traffic traffic) {
-        this.vitals = vitals;
-        this.state = state;
-        this.counters = counters.copy();
-        this.drops = drops.copy();
-        this.traffic = traffic.copy();
-    }
-
-    /** Returns the node's health and queues. */
-    public Vitals vitals() {
-        return vitals;
-    }
-
-    /** Returns the size and queues of its shared state. */
-    public StateVitals state() {
-        return state;
+    public Figures {
+        counters = counters.copy();
+        drops = drops.copy();
+        traffic = traffic.copy();
     }
 
     /** Returns a counter of the node. */

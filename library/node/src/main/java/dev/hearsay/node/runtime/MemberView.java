@@ -14,21 +14,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The members of one snapshot, as the application sees them. Unchanged members are reused from the previous view, so
  * tags are decoded once for each change. Immutable.
+ *
+ * @param sources what the list was made from, in the order of the snapshot
+ * @param ordered all members, by name
  */
-final class MemberView {
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+record MemberView(long version, Member[] sources, List<ClusterMember> ordered) {
     private static final MemberView EMPTY = new MemberView(-1, new Member[0], List.of());
-
-    private final long version;
-    /** What {@link #ordered} was made from, in the order of the snapshot. */
-    private final Member[] sources;
-
-    private final List<ClusterMember> ordered;
-
-    private MemberView(long version, Member[] sources, List<ClusterMember> ordered) {
-        this.version = version;
-        this.sources = sources;
-        this.ordered = ordered;
-    }
 
     /** Returns the view of a snapshot, which is {@code before} if that is still current. */
     static MemberView of(PublishedView snapshot, @Nullable MemberView before) {
@@ -68,11 +60,6 @@ final class MemberView {
             shown.removeIf(member -> displaced.containsKey(member.name()));
         }
         return new MemberView(snapshot.version(), members, List.copyOf(shown));
-    }
-
-    /** Returns all members, ordered by name. */
-    List<ClusterMember> ordered() {
-        return ordered;
     }
 
     /** Returns the member with that name. */

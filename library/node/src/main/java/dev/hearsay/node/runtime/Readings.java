@@ -64,16 +64,8 @@ public final class Readings implements Cluster.Subscription {
     }
 
     private static Map<Status, Integer> count(List<Member> members) {
-        int[] counts = new int[Status.values().length];
-        for (Member member : members) {
-            counts[ApiConversion.status(member).ordinal()]++;
-        }
         Map<Status, Integer> byStatus = new EnumMap<>(Status.class);
-        for (Status status : Status.values()) {
-            if (counts[status.ordinal()] > 0) {
-                byStatus.put(status, counts[status.ordinal()]);
-            }
-        }
+        members.forEach(member -> byStatus.merge(ApiConversion.status(member), 1, Integer::sum));
         return Collections.unmodifiableMap(byStatus);
     }
 }

@@ -29,17 +29,9 @@ import org.slf4j.LoggerFactory;
  * <p>Only the older process sees the conflict. If it wins although some member lists the other one, it outbids that one, which
  * then holds a vote of its own. On the loop.
  */
-final class NameVotes {
+record NameVotes(FeatureContext context, NodeLoop driver) {
     private static final Logger log = LoggerFactory.getLogger(NameVotes.class);
     private static final String CONFLICT = Replies.INTERNAL + "conflict";
-
-    private final FeatureContext context;
-    private final NodeLoop driver;
-
-    NameVotes(FeatureContext context) {
-        this.context = context;
-        this.driver = context.loop();
-    }
 
     /** Starts a vote if the disputed name is this node's. */
     void onConflict(Event.NameConflict conflict, SerfLayer serf) {

@@ -10,14 +10,11 @@ import dev.hearsay.wire.QueryFilters;
 import java.util.List;
 
 /** Gives the core Serf's settings, and matches the filters of queries. On the loop. */
-public final class SerfDelegate implements NodeDelegate {
-    private final SerfConfig config;
-    private final StateConfig state;
-    private final QueryFilters filters = new QueryFilters();
+public record SerfDelegate(SerfConfig serfConfig, StateConfig stateConfig, QueryFilters filters)
+        implements NodeDelegate {
 
     public SerfDelegate(SerfConfig config, StateConfig state) {
-        this.config = config;
-        this.state = state;
+        this(config, state, new QueryFilters());
     }
 
     @Override
@@ -28,16 +25,6 @@ public final class SerfDelegate implements NodeDelegate {
     @Override
     public Bytes localState(boolean join) {
         return Bytes.EMPTY;
-    }
-
-    @Override
-    public SerfConfig serfConfig() {
-        return config;
-    }
-
-    @Override
-    public StateConfig stateConfig() {
-        return state;
     }
 
     @Override

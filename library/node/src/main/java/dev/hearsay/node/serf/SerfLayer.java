@@ -38,7 +38,7 @@ public final class SerfLayer {
     public SerfLayer(FeatureContext context, AtomicLong dropped) {
         this.context = context;
         this.dropped = dropped;
-        this.votes = new NameVotes(context);
+        this.votes = new NameVotes(context, context.loop());
     }
 
     /** Returns the operations on the keys of all members; any thread. */
