@@ -41,6 +41,9 @@ public final class Link {
     /** The idle timeout of a link that only shared state has used. Enough for the next batch of a load. A guess. */
     private static final long BRIEF_NANOS = 2_000_000_000L;
 
+    /** How long a hello may stay unanswered before {@link #introduce}. Gossip about a new member is usually faster. */
+    private static final long INTRODUCE_NANOS = 1_000_000_000;
+
     private enum Phase {
         DIALING,
         AWAITING_WELCOME,
@@ -70,6 +73,7 @@ public final class Link {
 
     private Phase phase = Phase.CLOSED;
     private Runnable cancelTimer = () -> {};
+    private Runnable cancelIntroduction = () -> {};
     private int turn;
     private int holds;
     private int answersOwed;
@@ -446,6 +450,7 @@ public final class Link {
         if (siblings != null) {
             siblings.onClosed(this);
         }
+        cancelIntroduction.run();
         links.onClosed(this);
     }
 
@@ -610,7 +615,7 @@ public final class Link {
     }
 
     private void onOpened() {
-        links.introductions.forget(this);
+        cancelIntroduction.run();
         enter(Phase.OPEN);
         List<Link> earlier = siblings().before(this);
         for (Link old : earlier) {
@@ -623,6 +628,21 @@ public final class Link {
             links.loop.schedule(this::replaceDoubted, PREDECESSOR_NANOS);
         }
         resume();
+    }
+
+    /**
+     * Compares member lists with a member that leaves the hello unanswered, because it admits only those that it lists.
+     * After a restart it may not have heard of this node, which sees nothing wrong: its probes are answered. The
+     * periodic push/pull would take up to half a minute.
+     */
+    private void introduce() {
+        Member known = links.loop.member(member);
+        if (known != null && !links.loop.stopped()) {
+            if (absence(known) == null) {
+                links.loop.compareMembers(member);
+            }
+            cancelIntroduction = links.loop.schedule(this::introduce, INTRODUCE_NANOS);
+        }
     }
 
     private void replaceDoubted() {
@@ -728,7 +748,7 @@ public final class Link {
             } else if (phase == Phase.DIALING) {
                 phase = Phase.AWAITING_WELCOME;
                 control(ChunkTypes.HELLO, ChunkTypes.hello(links.self(), member));
-                links.introductions.watch(Link.this);
+                cancelIntroduction = links.loop.schedule(Link.this::introduce, INTRODUCE_NANOS);
             } else if (phase == Phase.OPEN) {
                 resume();
             }

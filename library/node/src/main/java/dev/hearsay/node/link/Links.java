@@ -48,7 +48,6 @@ public final class Links {
     public final MessageConfig config;
     final long handshakeNanos;
     final boolean bindsNames;
-    final Introductions introductions;
     final Paths paths = new Paths(this);
     final UplinkWindow uplink = new UplinkWindow();
     final Buffers queued = new Buffers(this, LinkCount.LINK_BYTES_QUEUED);
@@ -83,7 +82,6 @@ public final class Links {
         this.config = config;
         this.handshakeNanos = handshakeNanos;
         this.bindsNames = bindsNames;
-        this.introductions = new Introductions(loop);
         this.dialer = dialer;
         this.factory = factory;
     }
@@ -308,7 +306,6 @@ public final class Links {
 
     void onClosed(Link link) {
         all.remove(link);
-        introductions.forget(link);
         counters.add(LinkCount.LINKS, -1);
     }
 

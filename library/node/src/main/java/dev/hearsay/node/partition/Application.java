@@ -156,7 +156,8 @@ final class Application {
             var _ = settings.onRelease().apply(partition);
         } catch (RuntimeException | Error e) {
             // Usual: the callback has found no data. The load's own exception is the one to report.
-            log.debug("{}: onRelease of partition {} has failed after a failed onAcquire", context.name(), partition, e);
+            log.debug(
+                    "{}: onRelease of partition {} has failed after a failed onAcquire", context.name(), partition, e);
         }
     }
 

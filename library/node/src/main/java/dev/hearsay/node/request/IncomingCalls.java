@@ -11,6 +11,7 @@ import dev.hearsay.node.callback.BatchingExecutor;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.callback.RunningWork;
+import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Link;
@@ -70,19 +71,13 @@ final class IncomingCalls {
     private record Handler<Q, R>(
             RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> code, boolean untilLeave) {}
 
-    IncomingCalls(
-            Links links,
-            InFlight inFlight,
-            Callbacks callbacks,
-            HandlerFailures failures,
-            NodeLifecycle lifecycle,
-            Reunions reunions) {
+    IncomingCalls(FeatureContext context, HandlerFailures failures, Reunions reunions) {
         this.reunions = reunions;
-        this.links = links;
-        this.lifecycle = lifecycle;
+        this.links = context.links();
+        this.lifecycle = context.lifecycle();
         this.failures = failures;
-        this.callbacks = callbacks;
-        this.inFlight = inFlight;
+        this.callbacks = context.callbacks();
+        this.inFlight = new InFlight(context.setup().messages(), context.loop().budget());
     }
 
     <Q, R> Cluster.Subscription register(

@@ -11,6 +11,7 @@ import dev.hearsay.api.message.RequestTimeoutException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.node.callback.HandlerReplies;
 import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Link;
 import dev.hearsay.node.link.LinkCount;
@@ -52,13 +53,13 @@ final class OutgoingCalls {
     private @Nullable Runnable cancelTimer;
     private long timerDue;
 
-    OutgoingCalls(Links links, InFlight inFlight, Promises promises, Links.Receiver receiver, Reunions reunions) {
+    OutgoingCalls(FeatureContext context, Links.Receiver receiver, Reunions reunions) {
         this.reunions = reunions;
-        this.links = links;
+        this.links = context.links();
         this.loop = links.loop;
-        this.promises = promises;
+        this.promises = context.promises();
         this.receiver = receiver;
-        this.inFlight = inFlight;
+        this.inFlight = new InFlight(context.setup().messages(), loop.budget());
     }
 
     /** Sends a request, or a message if there is no codec for a reply. Any thread. */

@@ -60,10 +60,9 @@ public final class Requests implements HandsOver, Links.Receiver {
         this.promises = context.promises();
         this.interception = context.feature(Interception.class);
         this.reunions = new Reunions(context, catchUp, this::onCaughtUp);
-        this.outgoing = new OutgoingCalls(links, newInFlight(context), context.promises(), this, reunions);
+        this.outgoing = new OutgoingCalls(context, this, reunions);
         this.failures = new HandlerFailures(links);
-        this.incoming = new IncomingCalls(
-                links, newInFlight(context), context.callbacks(), failures, context.lifecycle(), reunions);
+        this.incoming = new IncomingCalls(context, failures, reunions);
         this.self = context.name();
         this.serving = context.lifecycle().serving();
         serving.observe(incoming::onServingChanged);
@@ -84,10 +83,6 @@ public final class Requests implements HandsOver, Links.Receiver {
     public void onEvents(List<Event> events) {
         reunions.onEvents(events);
         incoming.resumeComparisons();
-    }
-
-    private static InFlight newInFlight(FeatureContext context) {
-        return new InFlight(context.setup().messages(), context.loop().budget());
     }
 
     /** See {@link Cluster#request}. Any thread. */

@@ -32,14 +32,13 @@ import dev.hearsay.wire.Keyring;
 import dev.hearsay.wire.WireConfig;
 import dev.hearsay.wire.WireException;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.UnaryOperator;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -209,18 +208,9 @@ final class ClusterKeys implements Keys {
             return failed(refusal);
         }
         switch (query.name()) {
-            case INSTALL -> {
-                GossipKey key = KeyMessages.readRequest(query.payload());
-                change(ring -> ring.install(key));
-            }
-            case USE -> {
-                GossipKey key = KeyMessages.readRequest(query.payload());
-                change(ring -> ring.use(key));
-            }
-            case REMOVE -> {
-                GossipKey key = KeyMessages.readRequest(query.payload());
-                change(ring -> ring.remove(key));
-            }
+            case INSTALL -> change(query, Keyring::install);
+            case USE -> change(query, Keyring::use);
+            case REMOVE -> change(query, Keyring::remove);
             case LIST -> {
                 return list(requireNonNull(wire.keyring()));
             }
@@ -232,14 +222,16 @@ final class ClusterKeys implements Keys {
         return new KeyMessages.Answer(List.of(), store == null ? NOT_KEPT : "", "", true);
     }
 
-    private void change(UnaryOperator<Keyring> step) throws IOException {
+    private void change(IncomingQuery query, BiFunction<Keyring, GossipKey, Keyring> step)
+            throws WireException, IOException {
+        GossipKey key = KeyMessages.readRequest(query.payload());
         Keyring[] changed = new Keyring[1];
         driver.wire(wire -> {
             Keyring before = wire.keyring();
             if (before == null) {
                 throw new IllegalArgumentException(NO_KEYRING);
             }
-            changed[0] = step.apply(before);
+            changed[0] = step.apply(before, key);
             return wire.toBuilder().keyring(changed[0]).build();
         });
         if (store == null) {
@@ -265,10 +257,7 @@ final class ClusterKeys implements Keys {
 
     /** Lists as many keys as fit into an answer, as Serf does. */
     private KeyMessages.Answer list(Keyring keyring) {
-        List<String> keys = new ArrayList<>();
-        for (GossipKey key : keyring.keys()) {
-            keys.add(key.toBase64());
-        }
+        List<String> keys = keyring.keys().stream().map(GossipKey::toBase64).toList();
         String primary = keyring.primary().toBase64();
         for (int shown = keys.size(); ; shown--) {
             String message = shown == keys.size()

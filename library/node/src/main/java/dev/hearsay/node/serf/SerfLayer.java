@@ -55,6 +55,7 @@ public final class SerfLayer {
     }
 
     /** Asks the members, for an application; any thread. */
+    @SuppressWarnings("ReferenceEquality")
     public CompletableFuture<QueryResult> ask(QueryRequest request, QueryListener listener) {
         boolean reachability =
                 request.name().equals(Replies.PING) && request.payload().length() == 0;
@@ -68,19 +69,13 @@ public final class SerfLayer {
         } catch (IllegalArgumentException e) {
             return CompletableFuture.failedFuture(Refusals.of(e));
         }
-        return ask(
-                new Question(
-                        request.name(),
-                        request.payload(),
-                        filters,
-                        request.ack(),
-                        request.timeout().toNanos(),
-                        request.relayFactor()),
-                listener);
-    }
-
-    @SuppressWarnings("ReferenceEquality")
-    private CompletableFuture<QueryResult> ask(Question question, QueryListener listener) {
+        Question question = new Question(
+                request.name(),
+                request.payload(),
+                filters,
+                request.ack(),
+                request.timeout().toNanos(),
+                request.relayFactor());
         CompletableFuture<QueryResult> result = context.promises().make();
         // With a listener, the future completes only after the listener has heard every answer.
         Consumer<QueryResult> onEnd =

@@ -13,6 +13,7 @@ import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
+import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.presence.PossibleSplit;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.Endpoints;
@@ -25,7 +26,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
@@ -33,7 +33,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -77,8 +76,7 @@ public final class Catalog {
     record LastKnown(long process, List<ServiceFact> facts) {}
 
     private final NodeLoop loop;
-    private final String self;
-    private final LongSupplier factMillis;
+    private final FeatureContext context;
     private final Predicate<String> factsMayHaveExpired;
     private final Consumer<Set<String>> onChange;
     private final Consumer<Set<String>> onUnlistedChange;
@@ -112,15 +110,12 @@ public final class Catalog {
      * @param onUnlistedChange likewise, for {@link #offersUnlisted}
      */
     public Catalog(
-            NodeLoop loop,
-            String self,
-            LongSupplier factMillis,
+            FeatureContext context,
             Predicate<String> factsMayHaveExpired,
             Consumer<Set<String>> onChange,
             Consumer<Set<String>> onUnlistedChange) {
-        this.loop = loop;
-        this.self = self;
-        this.factMillis = factMillis;
+        this.loop = context.loop();
+        this.context = context;
         this.factsMayHaveExpired = factsMayHaveExpired;
         this.onChange = onChange;
         this.onUnlistedChange = onUnlistedChange;
@@ -195,7 +190,7 @@ public final class Catalog {
     // ---- on the loop
 
     /** A fact has been written or dropped. */
-    public void factChanged(EntryId id, NavigableMap<EntryId, Entry> entries) {
+    public void factChanged(EntryId id) {
         String serviceId = ServiceFact.serviceId(id.key());
         if (serviceId != null) {
             stale(id.collection()).add(serviceId);
@@ -203,7 +198,7 @@ public final class Catalog {
             stale(id.collection());
         } else if (id.key().length() == 0) {
             // It says which process's facts count.
-            stale(id.collection()).addAll(serviceIds(id.collection(), entries));
+            stale(id.collection()).addAll(serviceIds(id.collection()));
         }
     }
 
@@ -233,8 +228,9 @@ public final class Catalog {
     }
 
     /** A member has another status, address or tags. */
-    public void memberChanged(String member, NavigableMap<EntryId, Entry> entries) {
-        if (entries.containsKey(EntryId.first(StateKind.FACT, member)) || failedProviders.containsKey(member)) {
+    public void memberChanged(String member) {
+        if (context.entries().containsKey(EntryId.first(StateKind.FACT, member))
+                || failedProviders.containsKey(member)) {
             stale(member);
         }
     }
@@ -244,7 +240,7 @@ public final class Catalog {
     }
 
     /** Publishes what has changed. */
-    public void refresh(NavigableMap<EntryId, Entry> entries, PossibleSplit present) {
+    public void refresh(PossibleSplit present) {
         boolean doubtChanged = !present.equals(doubt);
         if (stale.isEmpty() && !doubtChanged) {
             return;
@@ -261,8 +257,8 @@ public final class Catalog {
         Set<String> changedUnlisted = new TreeSet<>();
         boolean any = false;
         for (Map.Entry<String, Set<String>> each : stale.entrySet()) {
-            any |= refresh(each.getKey(), each.getValue(), entries, changed);
-            refreshUnlisted(each.getKey(), entries, changedUnlisted);
+            any |= refresh(each.getKey(), each.getValue(), changed);
+            refreshUnlisted(each.getKey(), changedUnlisted);
         }
         stale.clear();
         adopted.clear();
@@ -271,9 +267,11 @@ public final class Catalog {
         }
         changed.forEach((name, listing) -> {
             Listing failed = failedListings.get(name);
-            listings.compute(
-                    name,
-                    (key, before) -> listing.isEmpty() && failed == null ? null : listing.beside(failed, doubt, self));
+            if (listing.isEmpty() && failed == null) {
+                listings.remove(name);
+            } else {
+                listings.put(name, listing.beside(failed, doubt, context.name()));
+            }
         });
         if (any || !changed.isEmpty()) {
             onChange.accept(changed.keySet());
@@ -283,15 +281,15 @@ public final class Catalog {
         }
     }
 
-    private void refreshUnlisted(String member, NavigableMap<EntryId, Entry> entries, Set<String> changed) {
+    private void refreshUnlisted(String member, Set<String> changed) {
         changed.addAll(Objects.requireNonNullElse(unlisted.remove(member), Collections.emptySet()));
         Member known = loop.member(member);
         if (known == null || !known.damped()) {
             return;
         }
         Set<String> names = new TreeSet<>();
-        for (String id : serviceIds(member, entries)) {
-            ServiceFact fact = fact(member, id, entries);
+        for (String id : serviceIds(member)) {
+            ServiceFact fact = fact(member, id);
             if (fact != null && fact.service() != null) {
                 names.add(fold(fact.service().name()));
             }
@@ -301,25 +299,24 @@ public final class Catalog {
     }
 
     /** Returns whether the member as a whole has changed. */
-    private boolean refresh(
-            String member, Set<String> ids, NavigableMap<EntryId, Entry> entries, Map<String, Listing> changed) {
+    private boolean refresh(String member, Set<String> ids, Map<String, Listing> changed) {
         Provider before = providers.get(member);
         TreePMap<String, ServiceInstance> instances = before == null ? TreePMap.empty() : before.instances;
-        Host host = hostIfListed(member, entries);
-        refreshFailed(member, lastKnown(member, before, host != null, entries), changed);
+        Host host = hostIfListed(member);
+        refreshFailed(member, lastKnown(member, before, host != null), changed);
         if (before == null && host == null) {
             return false;
         }
         boolean otherHost = before == null || !before.host.equals(host);
         if (otherHost) {
             ids.addAll(instances.keySet());
-            ids.addAll(serviceIds(member, entries));
+            ids.addAll(serviceIds(member));
         } else if (before != null) {
             host = before.host; // one copy for all its instances
         }
         for (String id : ids) {
             ServiceInstance was = instances.get(id);
-            ServiceInstance is = host == null ? null : instance(member, host, fact(member, id, entries));
+            ServiceInstance is = host == null ? null : instance(member, host, fact(member, id));
             if (!Objects.equals(was, is)) {
                 instances = is == null ? instances.minus(id) : instances.plus(id, is);
                 edit(changed, was, Listing::without);
@@ -329,7 +326,7 @@ public final class Catalog {
         if (host == null || (instances.isEmpty() && host.checks.size() == 1)) {
             return providers.remove(member) != null;
         }
-        providers.put(member, new Provider(process(member, entries), host, instances));
+        providers.put(member, new Provider(process(member), host, instances));
         return otherHost;
     }
 
@@ -337,13 +334,12 @@ public final class Catalog {
      * Returns the instances to keep of a member that has failed, or null. If the failure is in doubt, they stay until
      * the member has confirmed them, and a newcomer that has never listed the member reads them from its facts.
      */
-    private @Nullable Provider lastKnown(
-            String member, @Nullable Provider before, boolean listed, NavigableMap<EntryId, Entry> entries) {
+    private @Nullable Provider lastKnown(String member, @Nullable Provider before, boolean listed) {
         Member known = loop.member(member);
         Provider kept = failedProviders.get(member);
         if (known == null) {
             ClusterMember told = doubt.unlisted().get(member);
-            return told == null ? null : fromFacts(told, kept, entries);
+            return told == null ? null : fromFacts(told, kept);
         } else if (known.state() == MemberState.DEAD) {
             return before == null ? kept : before;
         }
@@ -356,21 +352,20 @@ public final class Catalog {
     }
 
     /** Facts arrive one by one, and what has been read outlasts their expiry. Returns null if they may have expired unread. */
-    private @Nullable Provider fromFacts(
-            ClusterMember member, @Nullable Provider kept, NavigableMap<EntryId, Entry> entries) {
+    private @Nullable Provider fromFacts(ClusterMember member, @Nullable Provider kept) {
         String name = member.name();
-        boolean readable = Views.fact(entries, name, ServiceFact.INCARNATION, factMillis.getAsLong()) != null;
+        boolean readable = Views.fact(context.entries(), name, ServiceFact.INCARNATION, context.factMillis()) != null;
         if (!readable && (kept != null || factsMayHaveExpired.test(name))) {
             LastKnown told = adopted.get(name);
             return kept == null && told != null ? fromOlderMember(member, told) : kept;
         }
-        Host host = host(member, Endpoints.toAddress(member.address()).host(), health(""), entries);
+        Host host = host(member, Endpoints.toAddress(member.address()).host(), health(""));
         TreePMap<String, ServiceInstance> instances = kept == null ? TreePMap.empty() : kept.instances;
-        for (String id : serviceIds(name, entries)) {
-            ServiceInstance instance = instance(name, host, fact(name, id, entries));
+        for (String id : serviceIds(name)) {
+            ServiceInstance instance = instance(name, host, fact(name, id));
             instances = instance == null ? instances : instances.plus(id, instance);
         }
-        return new Provider(process(name, entries), host, instances);
+        return new Provider(process(name), host, instances);
     }
 
     private static Provider fromOlderMember(ClusterMember member, LastKnown told) {
@@ -430,11 +425,11 @@ public final class Catalog {
      * left, if another process has registered them, or if it has come back and not yet confirmed them.
      * A suspect's services stay. This is not the question of {@code Presence}: a damped member runs, but gets no calls.
      */
-    private @Nullable Host hostIfListed(String name, NavigableMap<EntryId, Entry> entries) {
+    private @Nullable Host hostIfListed(String name) {
         Member known = loop.member(name);
         if (known == null
                 || !known.state().live()
-                || !ApiConversion.process(known).mayBeReplica(process(name, entries))) {
+                || !ApiConversion.process(known).mayBeReplica(process(name))) {
             return null;
         }
         ClusterMember member = ApiConversion.toApi(known);
@@ -442,33 +437,33 @@ public final class Catalog {
         Provider before = providers.get(name);
         // The facts of an earlier process with a clock that was ahead win until the present one has seen them.
         boolean back = before == null
-                || before.process != process(name, entries)
+                || before.process != process(name)
                 || (before.host.leaving() && health.status() == HealthStatus.PASSING);
-        if (back && !confirmed(known, entries)) {
+        if (back && !confirmed(known)) {
             return null;
         }
         // A successor without shared state cannot withdraw the facts under its name.
         if (!member.capabilities().contains(Capability.STATE)) {
             return null;
         }
-        return host(member, known.address().host(), health, entries);
+        return host(member, known.address().host(), health);
     }
 
-    private Host host(ClusterMember member, String address, CheckState health, NavigableMap<EntryId, Entry> entries) {
-        ServiceFact own = fact(member.name(), Services.WHOLE_MEMBER, entries);
+    private Host host(ClusterMember member, String address, CheckState health) {
+        ServiceFact own = fact(member.name(), Services.WHOLE_MEMBER);
         List<CheckState> checks = concat(List.of(health), own == null ? List.of() : own.checks());
         boolean refuses = (Trailer.shutdown(member.meta()) & Trailer.NOT_SERVING) != 0;
         return new Host(address, member.tags(), refuses ? concat(checks, List.of(NOT_SERVING)) : checks);
     }
 
-    private static long process(String member, NavigableMap<EntryId, Entry> entries) {
-        Entry boot = entries.get(EntryId.first(StateKind.FACT, member));
+    private long process(String member) {
+        Entry boot = context.entries().get(EntryId.first(StateKind.FACT, member));
         return boot == null ? 0 : boot.writer();
     }
 
     /** A member that comes back may have changed its services meanwhile, or be a new process without an id. */
-    private boolean confirmed(Member member, NavigableMap<EntryId, Entry> entries) {
-        Bytes value = Views.fact(entries, member.name(), ServiceFact.INCARNATION, factMillis.getAsLong());
+    private boolean confirmed(Member member) {
+        Bytes value = Views.fact(context.entries(), member.name(), ServiceFact.INCARNATION, context.factMillis());
         try {
             return value != null && Long.parseLong(value.text()) >= member.incarnation();
         } catch (NumberFormatException malformed) {
@@ -510,15 +505,15 @@ public final class Catalog {
                 trouble.isEmpty() ? "Agent alive and reachable" : trouble);
     }
 
-    private static List<String> serviceIds(String member, NavigableMap<EntryId, Entry> entries) {
-        return Views.collection(entries, StateKind.FACT, member).stream()
+    private List<String> serviceIds(String member) {
+        return Views.collection(context.entries(), StateKind.FACT, member).stream()
                 .map(entry -> ServiceFact.serviceId(entry.id().key()))
                 .filter(Objects::nonNull)
                 .toList();
     }
 
-    private @Nullable ServiceFact fact(String member, String serviceId, NavigableMap<EntryId, Entry> entries) {
-        Bytes value = Views.fact(entries, member, ServiceFact.key(serviceId), factMillis.getAsLong());
+    private @Nullable ServiceFact fact(String member, String serviceId) {
+        Bytes value = Views.fact(context.entries(), member, ServiceFact.key(serviceId), context.factMillis());
         ServiceFact fact = value == null ? null : ServiceFact.decode(serviceId, value);
         if (value != null && fact == null && malformedLines.pass(loop.nanoTime())) {
             log.warn(

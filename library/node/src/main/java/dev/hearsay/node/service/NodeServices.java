@@ -67,9 +67,7 @@ public final class NodeServices implements Services, HandsOver {
         this.presence = context.feature(NodePresence.class);
         this.preference = new PreferenceTracker(context);
         this.catalog = new Catalog(
-                context.loop(),
-                context.name(),
-                context::factMillis,
+                context,
                 name -> presence.silenceOf(name).toNanos()
                         >= context.setup().state().leaseNanos() / 2,
                 names -> {
@@ -111,14 +109,14 @@ public final class NodeServices implements Services, HandsOver {
 
     @Override
     public void onFact(EntryId id) {
-        catalog.factChanged(id, context.entries());
+        catalog.factChanged(id);
     }
 
     @Override
     public void onEvents(List<Event> events) {
         for (Event event : events) {
             if (event instanceof Event.MemberEvent about) {
-                catalog.memberChanged(about.member().name(), context.entries());
+                catalog.memberChanged(about.member().name());
                 if (about.member().name().equals(context.name())) {
                     preference.checkTag();
                 }
@@ -129,7 +127,7 @@ public final class NodeServices implements Services, HandsOver {
 
     @Override
     public void onTurnEnd() {
-        catalog.refresh(context.entries(), presence.possibleSplit());
+        catalog.refresh( presence.possibleSplit());
         registry.confirm(context.name());
         if (lastKnown == null && !presence.possibleSplit().members().isEmpty()) {
             lastKnown = new LastKnownFetch(context, catalog, this::awaited, this::onTurnEnd);

@@ -81,7 +81,6 @@ public final class Registry {
     private final NodeLoop loop;
     private final CheckRunner runner;
     private final int maxFactBytes;
-    private final RunningCheck.Owner owner = new CheckOwner();
     private final Map<String, RunningCheck> checks = new LinkedHashMap<>();
     private final Set<String> unannounced = new HashSet<>();
     private long confirmed = -1;
@@ -236,7 +235,7 @@ public final class Registry {
             return former;
         }
         runner.admit(check.target());
-        RunningCheck made = new RunningCheck(serviceId, check, loop, runner, owner);
+        RunningCheck made = new RunningCheck(serviceId, check, loop, runner, this);
         if (former != null) {
             made.inherit(former);
         }
@@ -338,29 +337,25 @@ public final class Registry {
         }
     }
 
-    private final class CheckOwner implements RunningCheck.Owner {
-        @Override
-        public void statusChanged(CheckState state) {
-            if (state.status() == HealthStatus.PASSING) {
-                log.info("check '{}' is passing", state.id());
-            } else {
-                log.warn(
-                        "check '{}' is {}: {}",
-                        state.id(),
-                        state.status().text(),
-                        state.output().replaceAll("\\p{Cc}+", " "));
-            }
-            announce(state.serviceId());
-        }
-
-        @Override
-        public void criticalTooLong(CheckState state) {
+    void statusChanged(CheckState state) {
+        if (state.status() == HealthStatus.PASSING) {
+            log.info("check '{}' is passing", state.id());
+        } else {
             log.warn(
-                    "service '{}' is deregistered: check '{}' was critical for too long",
-                    state.serviceId(),
-                    state.id());
-            commit(state.serviceId(), Offer.NONE);
-            announce(state.serviceId());
+                    "check '{}' is {}: {}",
+                    state.id(),
+                    state.status().text(),
+                    state.output().replaceAll("\\p{Cc}+", " "));
         }
+        announce(state.serviceId());
+    }
+
+    void criticalTooLong(CheckState state) {
+        log.warn(
+                "service '{}' is deregistered: check '{}' was critical for too long",
+                state.serviceId(),
+                state.id());
+        commit(state.serviceId(), Offer.NONE);
+        announce(state.serviceId());
     }
 }

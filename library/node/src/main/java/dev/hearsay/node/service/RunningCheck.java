@@ -11,17 +11,10 @@ import java.util.concurrent.CompletableFuture;
 
 /** One registered check: its timers, and the status that its results add up to. On the loop, except for {@link #latest}. */
 final class RunningCheck {
-    /** What a check asks of its service. */
-    interface Owner {
-        void statusChanged(CheckState state);
-
-        void criticalTooLong(CheckState state);
-    }
-
     private final Check check;
     private final NodeLoop loop;
     private final CheckRunner runner;
-    private final Owner owner;
+    private final Registry owner;
 
     private volatile CheckState latest;
     private CheckState announced;
@@ -34,7 +27,7 @@ final class RunningCheck {
     private Runnable cancelNext = () -> {};
     private Runnable cancelDeregistration = () -> {};
 
-    RunningCheck(String serviceId, Check check, NodeLoop loop, CheckRunner runner, Owner owner) {
+    RunningCheck(String serviceId, Check check, NodeLoop loop, CheckRunner runner, Registry owner) {
         this.check = check;
         this.loop = loop;
         this.runner = runner;
