@@ -157,12 +157,12 @@ public class NetCluster extends NodeCluster<NodeDriver> {
 
     private void beginReporting() {
         NodeSettings settings = resources.settings();
-        driverFeature(ActivityLog.class).begin(settings.protection());
+        context().feature(ActivityLog.class).begin(settings.protection());
         if (settings.credentials != null) {
-            driverFeature(NodeConditions.class).addCheck(settings.credentials::examine);
+            context().feature(NodeConditions.class).addCheck(settings.credentials::examine);
         }
         if (settings.admitsAnyone() && !resources.sockets().local().getAddress().isLoopbackAddress()) {
-            driverFeature(NodeConditions.class)
+            context().feature(NodeConditions.class)
                     .addCheck(checkup -> checkup.note(
                             "open_to_network",
                             "anyone who reaches its gossip port can join, and read and change all data",
@@ -174,8 +174,8 @@ public class NetCluster extends NodeCluster<NodeDriver> {
     final void begin() {
         driver.start((node, now, out) -> {
             snapshot.restore(node);
-            shared().setAsideWith(new SetAsideFiles(resources.settings().stateStore)::save);
-            shared().begin(node.state(), now, out);
+            shared.setAsideWith(new SetAsideFiles(resources.settings().stateStore)::save);
+            shared.begin(node.state(), now, out);
             NodeSettings settings = resources.settings();
             int port = resources.sockets().local().getPort();
             if (settings.delegate == null) {
@@ -185,7 +185,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
         });
         if (resources.store() instanceof StoreWriter store) {
             store.reportTo(conditionList(), broken -> driver.command(() -> driver.fail(broken)));
-            shared().keepCallbacksOff(store::isCallingBack);
+            shared.keepCallbacksOff(store::isCallingBack);
             store.onAwaited(driver.spinning()::expectCommand);
         }
         address.begin();
@@ -222,7 +222,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
     }
 
     final String nodeName() {
-        return name();
+        return context().name();
     }
 
     /** Returns whether the node knows another live member, or has stopped. */
@@ -309,7 +309,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
 
     @Override
     protected final CompletableFuture<Void> onClosed() {
-        gracefulLeave().report().ifPresent(report -> JvmExit.printLoss(name(), report));
+        gracefulLeave().report().ifPresent(report -> JvmExit.printLoss(context().name(), report));
         stopped.complete(null);
         free.complete(null);
         return resources.release();
@@ -329,7 +329,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
     public final void close() {
         super.close();
         if (!TrackedThreads.isNodes()) {
-            awaitFree(System.nanoTime() + shutdownNanos() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS));
+            awaitFree(System.nanoTime() + shutdown.timeoutNanos() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS));
         }
     }
 
@@ -337,7 +337,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
     private void awaitFree(long deadline) {
         boolean interrupted = Thread.interrupted();
         boolean waiting = true;
-        long polls = shutdownPolls();
+        long polls = shutdown.polls();
         while (waiting) {
             waiting = false;
             try {
@@ -346,9 +346,9 @@ public class NetCluster extends NodeCluster<NodeDriver> {
                 interrupted = true;
                 waiting = !InterruptibleTask.isCurrentInterrupted();
             } catch (TimeoutException | ExecutionException e) {
-                if (polls != shutdownPolls()) {
+                if (polls != shutdown.polls()) {
                     // The loop is not stuck, so the shutdown ends by its own deadlines.
-                    polls = shutdownPolls();
+                    polls = shutdown.polls();
                     deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS);
                     waiting = true;
                 } else {

@@ -42,7 +42,7 @@ public final class NetMemberlist extends NetCluster implements MemberlistCluster
                 missed -> LoggerFactory.getLogger(NetMemberlist.class)
                         .warn("the slow delegate has missed {} messages and states", missed),
                 new DropOldest<>(NetMemberlist::weight, () -> HeapShare.fitStreams(Delegate.MAX_PENDING_BYTES)),
-                callbacks(),
+                context().callbacks(),
                 listenerDropped,
                 () -> {});
     }
@@ -90,8 +90,8 @@ public final class NetMemberlist extends NetCluster implements MemberlistCluster
         if (content.length > Limits.USER_MESSAGE_BYTES) {
             return CompletableFuture.failedFuture(tooLong(content.length, Limits.USER_MESSAGE_BYTES));
         }
-        CompletableFuture<Void> result = promise();
-        command(() -> {
+        CompletableFuture<Void> result = context().promises().make();
+        driver.command(() -> {
             long number = ++lastSending;
             sending.put(number, result);
             driver.turn((node, now, out) -> node.sendUserReliably(number, to, bytes, now, out));
@@ -121,14 +121,14 @@ public final class NetMemberlist extends NetCluster implements MemberlistCluster
             case Event.UserMessageSent sent -> {
                 CompletableFuture<Void> result = sending.remove(sent.number());
                 if (result != null) {
-                    complete(result, null);
+                    context().promises().complete(result, null);
                 }
             }
             case Event.UserMessageFailed failed -> {
                 CompletableFuture<Void> result = sending.remove(failed.number());
                 if (result != null) {
                     String detail = failed.detail().isEmpty() ? "" : ": " + failed.detail();
-                    fail(result, new SendException(failed.failure().text() + detail));
+                    context().promises().fail(result, new SendException(failed.failure().text() + detail));
                 }
             }
             default -> {}
@@ -153,14 +153,14 @@ public final class NetMemberlist extends NetCluster implements MemberlistCluster
 
     /** Sends content that must fit into a packet. Only the loop knows the limit. */
     private CompletableFuture<Void> inPacket(Bytes content, NodeLoop.Input send) {
-        CompletableFuture<Void> result = promise();
-        command(() -> driver.turn((node, now, out) -> {
+        CompletableFuture<Void> result = context().promises().make();
+        driver.command(() -> driver.turn((node, now, out) -> {
             int most = node.maxUserMessage();
             if (content.length() > most) {
-                fail(result, tooLong(content.length(), most));
+                context().promises().fail(result, tooLong(content.length(), most));
             } else {
                 send.apply(node, now, out);
-                complete(result, null);
+                context().promises().complete(result, null);
             }
         }));
         return result;

@@ -85,7 +85,10 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
     private final NodeLifecycle lifecycle;
     private final Joins joins;
     private final Features features;
-    private final NodeSharedState state;
+
+    /** The shared state, which the driver starts with the node. */
+    protected final NodeSharedState shared;
+
     private final List<ListenerQueue<ListenerEvent>> listeners = new CopyOnWriteArrayList<>();
     /** Counts the events that slow listeners have missed. */
     protected final AtomicLong listenerDropped = new AtomicLong();
@@ -95,7 +98,10 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
     private final RejectedCalls rejected;
     private final FeatureContext context = new Context();
     private final OwnMetadata metadata = new OwnMetadata(context);
-    private final NodeShutdown shutdown;
+
+    /** Stops the node. */
+    protected final NodeShutdown shutdown;
+
     private final CompletableFuture<Void> closed;
     private final Promises promises;
 
@@ -146,7 +152,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         if (!setup.voters().names().isEmpty()) {
             features.get(NodeLeases.class);
         }
-        this.state = features.get(NodeSharedState.class);
+        this.shared = features.get(NodeSharedState.class);
         this.shutdown = features.get(NodeShutdown.class);
         features.get(Losses.class);
     }
@@ -162,8 +168,9 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         setup.callbacks().failures().failed(event, failure);
     }
 
+    /** Returns what a driver may use of the node, as a feature does. */
     @Override
-    final FeatureContext context() {
+    protected final FeatureContext context() {
         return context;
     }
 
@@ -292,11 +299,6 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         return serf.keys();
     }
 
-    /** Returns the links to other members, which belong to the loop. Any thread. */
-    protected final Links links() {
-        return features.get(FeatureList.LinkFeature.class).links();
-    }
-
     @Override
     public Map<String, String> stats() {
         return Figures.print(figures());
@@ -305,7 +307,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
     /** Returns the {@link #stats} as values: each a {@code Long}, a {@code Boolean} or a word. */
     public final Map<String, Object> figures() {
         Map<String, Object> figures =
-                Figures.byName(driver.snapshot(), driver.wire(), listenerDropped.get(), kept(), state.figures());
+                Figures.byName(driver.snapshot(), driver.wire(), listenerDropped.get(), kept(), shared.figures());
         features.addFigures(figures);
         joins.addFigures(figures);
         return figures;
@@ -314,7 +316,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
     /** Hands out a reading at once and then each second. The reader runs on the loop, and must not block. */
     public final Subscription readEachSecond(Consumer<Reading> reader) {
         Readings readings = new Readings(driver, features.get(State.class), reader);
-        command(readings::begin);
+        driver.command(readings::begin);
         return readings;
     }
 
@@ -356,16 +358,6 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         return shutdown;
     }
 
-    /** See {@link NodeShutdown#timeoutNanos}. */
-    protected final long shutdownNanos() {
-        return shutdown.timeoutNanos();
-    }
-
-    /** See {@link NodeShutdown#polls}. */
-    protected final long shutdownPolls() {
-        return shutdown.polls();
-    }
-
     @Override
     public String toString() {
         return setup.name() + " at " + driver.snapshot().self().address() + (closed.isDone() ? " (closed)" : "");
@@ -374,46 +366,6 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
     /** Runs the action on the loop, right after the calls that this thread has made. For checkers that need that moment. */
     public final void afterOwnCalls(Runnable action) {
         driver.execute(action);
-    }
-
-    /** See {@link NodeLoop#command}. */
-    protected final void command(Runnable action) {
-        driver.command(action);
-    }
-
-    /** See {@link Promises#make()}. */
-    protected final <T> CompletableFuture<T> promise() {
-        return promises.make();
-    }
-
-    /** See {@link Promises#complete}. */
-    protected final <T> void complete(CompletableFuture<T> future, @Nullable T value) {
-        promises.complete(future, value);
-    }
-
-    /** See {@link Promises#fail}. */
-    protected final void fail(CompletableFuture<?> future, Throwable failure) {
-        promises.fail(future, failure);
-    }
-
-    /** Returns a feature for the driver, also on bare memberlist, and starts it if needed. */
-    protected final <F> F driverFeature(Class<F> type) {
-        return features.get(type);
-    }
-
-    /** Returns the node's name. */
-    protected final String name() {
-        return setup.name();
-    }
-
-    /** Returns where the application's listeners run. */
-    protected final Callbacks callbacks() {
-        return callbacks;
-    }
-
-    /** Returns the shared state, which the driver starts with the node. */
-    protected final NodeSharedState shared() {
-        return state;
     }
 
     /** The narrow view that features get of this node. */
@@ -445,22 +397,22 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
 
         @Override
         public Links links() {
-            return NodeCluster.this.links();
+            return features.get(FeatureList.LinkFeature.class).links();
         }
 
         @Override
         public NavigableMap<EntryId, Entry> entries() {
-            return state.entries();
+            return shared.entries();
         }
 
         @Override
         public long poolMillis() {
-            return state.poolMillis();
+            return shared.poolMillis();
         }
 
         @Override
         public long factMillis() {
-            return state.factMillis();
+            return shared.factMillis();
         }
 
         @Override
@@ -513,7 +465,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
     private final class Dispatcher implements NodeHost {
         @Override
         public Connection.Listener onLink(Connection connection) {
-            return links().accept(connection);
+            return context.links().accept(connection);
         }
 
         @Override
@@ -529,12 +481,12 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
                     features.onReservedEntry(entry);
                 }
             }
-            return state.on(event);
+            return shared.on(event);
         }
 
         @Override
         public void onTurnEnd() {
-            state.publishTime(features::onFact);
+            shared.publishTime(features::onFact);
             features.onTurnEnd();
         }
 
@@ -543,7 +495,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
             for (Event event : events) {
                 if (event instanceof Event.NameConflict) {
                     // Links start on first use, and must know of the conflict before the second process connects.
-                    var _ = links();
+                    var _ = context.links();
                 } else if (event instanceof Event.NameLost
                         && features.get(NodeArrival.class).stopsWithoutName()) {
                     driver.command(() -> {
@@ -594,9 +546,9 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
                     .thenCompose(ignored -> onClosed())
                     .thenRun(() -> {
                         if (cause == null) {
-                            complete(closed, null);
+                            promises.complete(closed, null);
                         } else {
-                            fail(closed, cause);
+                            promises.fail(closed, cause);
                         }
                     });
         }

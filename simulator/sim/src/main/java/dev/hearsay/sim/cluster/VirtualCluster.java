@@ -118,7 +118,7 @@ final class VirtualCluster extends NodeCluster<VirtualLoop> {
 
     /** Gives the node its clock and what its store has, before it starts. */
     void prepare(Node node, long now, Outbox out) {
-        shared().begin(node.state(), now, out);
+        shared.begin(node.state(), now, out);
     }
 
     void onActed() {
@@ -140,7 +140,7 @@ final class VirtualCluster extends NodeCluster<VirtualLoop> {
 
     /** Tells the node that the machine's wall clock has been set. */
     void onClockSet() {
-        command(() -> driver.turn((node, now, out) -> node.state().onClock(driver.wallMillis(), now)));
+        driver.command(() -> driver.turn((node, now, out) -> node.state().onClock(driver.wallMillis(), now)));
     }
 
     void killed() {
@@ -148,7 +148,7 @@ final class VirtualCluster extends NodeCluster<VirtualLoop> {
     }
 
     Connection.Listener accept(Connection connection) {
-        return links().accept(connection);
+        return context().links().accept(connection);
     }
 
     // ---- what differs from sockets
