@@ -47,17 +47,11 @@ public final class SharedTypes {
     private SharedTypes() {}
 
     /** A shared map with values of a type. */
-    static final class TypedMap<V> implements SharedMap<V> {
-        private final NodeSharedState state;
-        private final StateWriter writer;
-        private final String name;
-        private final Codec<V> codec;
-
-        TypedMap(NodeSharedState state, StateWriter writer, String name, Codec<V> codec) {
-            this.state = state;
-            this.writer = writer;
-            this.name = requireNonNull(name, "name is null");
-            this.codec = requireNonNull(codec, "codec is null");
+    record TypedMap<V>(NodeSharedState state, StateWriter writer, String name, Codec<V> codec)
+            implements SharedMap<V> {
+        TypedMap {
+            requireNonNull(name, "name is null");
+            requireNonNull(codec, "codec is null");
         }
 
         @Override
@@ -153,17 +147,11 @@ public final class SharedTypes {
     }
 
     /** A shared set with elements of a type. */
-    static final class TypedSet<E> implements SharedSet<E> {
-        private final NodeSharedState state;
-        private final StateWriter writer;
-        private final String name;
-        private final Codec<E> codec;
-
-        TypedSet(NodeSharedState state, StateWriter writer, String name, Codec<E> codec) {
-            this.state = state;
-            this.writer = writer;
-            this.name = requireNonNull(name, "name is null");
-            this.codec = requireNonNull(codec, "codec is null");
+    record TypedSet<E>(NodeSharedState state, StateWriter writer, String name, Codec<E> codec)
+            implements SharedSet<E> {
+        TypedSet {
+            requireNonNull(name, "name is null");
+            requireNonNull(codec, "codec is null");
         }
 
         @Override
@@ -220,15 +208,9 @@ public final class SharedTypes {
     }
 
     /** A shared counter. */
-    static final class TypedCounter implements SharedCounter {
-        private final NodeSharedState state;
-        private final StateWriter writer;
-        private final String name;
-
-        TypedCounter(NodeSharedState state, StateWriter writer, String name) {
-            this.state = state;
-            this.writer = writer;
-            this.name = requireNonNull(name, "name is null");
+    record TypedCounter(NodeSharedState state, StateWriter writer, String name) implements SharedCounter {
+        TypedCounter {
+            requireNonNull(name, "name is null");
         }
 
         @Override
@@ -254,17 +236,11 @@ public final class SharedTypes {
     }
 
     /** A shared register with values of a type. */
-    static final class TypedRegister<V> implements SharedRegister<V> {
-        private final NodeSharedState state;
-        private final StateWriter writer;
-        private final String name;
-        private final Codec<V> codec;
-
-        TypedRegister(NodeSharedState state, StateWriter writer, String name, Codec<V> codec) {
-            this.state = state;
-            this.writer = writer;
-            this.name = requireNonNull(name, "name is null");
-            this.codec = requireNonNull(codec, "codec is null");
+    record TypedRegister<V>(NodeSharedState state, StateWriter writer, String name, Codec<V> codec)
+            implements SharedRegister<V> {
+        TypedRegister {
+            requireNonNull(name, "name is null");
+            requireNonNull(codec, "codec is null");
         }
 
         @Override
@@ -340,17 +316,11 @@ public final class SharedTypes {
     }
 
     /** The facts with one key, as values of a type. */
-    static final class TypedFact<V> implements MemberValue<V> {
-        private final NodeSharedState state;
-        private final StateWriter writer;
-        private final String key;
-        private final Codec<V> codec;
-
-        TypedFact(NodeSharedState state, StateWriter writer, String key, Codec<V> codec) {
-            this.state = state;
-            this.writer = writer;
-            this.key = requireNonNull(key, "key is null");
-            this.codec = requireNonNull(codec, "codec is null");
+    record TypedFact<V>(NodeSharedState state, StateWriter writer, String key, Codec<V> codec)
+            implements MemberValue<V> {
+        TypedFact {
+            requireNonNull(key, "key is null");
+            requireNonNull(codec, "codec is null");
         }
 
         @Override

@@ -19,23 +19,14 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Turns changes of entries into the changes that an application would see between two reads. */
-public final class StateChanges {
+/**
+ * Turns changes of entries into the changes that an application would see between two reads.
+ *
+ * @param replica this process's id as a writer
+ * @param visible whether an entry is neither deleted nor expired
+ */
+public record StateChanges(long replica, Predicate<Entry> visible) {
     private static final StateType[] TYPES = StateType.values();
-
-    private final long replica;
-    private final Predicate<Entry> visible;
-
-    /**
-     * Creates a reporter.
-     *
-     * @param replica this process's id as a writer
-     * @param visible whether an entry is neither deleted nor expired
-     */
-    public StateChanges(long replica, Predicate<Entry> visible) {
-        this.replica = replica;
-        this.visible = visible;
-    }
 
     /** Reports the values in a part of the entries, as if they had just been written. */
     void tellContents(Iterable<Entry> part, NavigableMap<EntryId, Entry> entries, Consumer<StateChange> told) {
