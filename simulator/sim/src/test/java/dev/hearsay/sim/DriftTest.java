@@ -8,6 +8,7 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.Prng;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.seeds.RandomSeeds;
 import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.time.MachineClock;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
-class DriftTest {
+class DriftTest implements OneSeed {
     private static final long SECOND = 1_000_000_000L;
 
     @Test
@@ -35,7 +36,7 @@ class DriftTest {
 
     @Test
     void the_moment_of_a_local_time_is_the_first_at_which_the_clock_shows_it() {
-        Prng random = new Prng(7);
+        Prng random = new Prng(seed());
         for (int i = 0; i < 10_000; i++) {
             MachineClock clock = new MachineClock(random.nextLong() >>> 20);
             clock.drift(random.below(1_000_001) - 500_000, random.below(1_000_000));

@@ -15,6 +15,7 @@ import dev.hearsay.core.state.HybridClock;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateFrame;
 import dev.hearsay.core.state.StateKind;
+import dev.hearsay.seeds.OneSeed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two members with many entries: what a large difference costs, and how much one input drops. */
-class LargeStateTest {
+class LargeStateTest implements OneSeed {
     private static final int CHANGED = 400;
     private static final int DELETED = 1_000;
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -189,6 +190,7 @@ class LargeStateTest {
     private Simulation pair(IntFunction<Config> configs) {
         StateConfig state = StateConfig.DEFAULTS.with(c -> c.graceNanos = MINUTE.toNanos());
         return Simulation.of(2)
+                .seed(seed())
                 .warm()
                 .configs(node -> configs.apply(node.index()))
                 .network(Network.fixed(Duration.ofMillis(1)))

@@ -15,6 +15,7 @@ import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateFrame;
 import dev.hearsay.core.state.StateVitals;
 import dev.hearsay.core.state.Write;
+import dev.hearsay.seeds.OneSeed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** When tombstones are dropped, and what follows. The promised absence is a minute here, and the grace period ten seconds. */
-class TombstonesTest {
+class TombstonesTest implements OneSeed {
     private static final Duration ABSENCE = Duration.ofMinutes(1);
     private static final Duration GRACE = Duration.ofSeconds(10);
 
@@ -34,6 +35,7 @@ class TombstonesTest {
 
     private Simulation pool(IntUnaryOperator maxEntries, Codec codec) {
         return Simulation.of(3)
+                .seed(seed())
                 .codec(codec)
                 .warm()
                 .unchecked()

@@ -3,6 +3,7 @@ package dev.hearsay.experiment.compare;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.seeds.Seeded;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -98,9 +99,9 @@ class RankTestsTest {
                 "seed " + seed);
     }
 
-    @Test
-    void theShiftAndItsIntervalAreOrderStatisticsOfAllPairs() {
-        Random random = new Random(11);
+    @Seeded
+    void theShiftAndItsIntervalAreOrderStatisticsOfAllPairs(long seed) {
+        Random random = new Random(seed);
         for (int n : List.of(1, 2, 7, 40, 150)) {
             double[] values = random.doubles(n, -3, 5).toArray();
             double[] means = new double[n * (n + 1) / 2];

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.seeds.Seeded;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -108,9 +109,9 @@ class SummaryTest {
         assertEquals("2 h 10 min", ProgressLine.duration(7_800));
     }
 
-    @Test
-    void rowsAreReadBackEqual() throws SweepException {
-        Random random = new Random(3);
+    @Seeded
+    void rowsAreReadBackEqual(long seed) throws SweepException {
+        Random random = new Random(seed);
         FormulaRunner runner = new FormulaRunner();
         for (int i = 0; i < 200; i++) {
             Row row = Engine.row(

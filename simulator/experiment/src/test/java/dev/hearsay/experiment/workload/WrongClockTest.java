@@ -11,6 +11,7 @@ import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.cache.ClusterCache;
 import dev.hearsay.cache.ClusterCaches;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Short histories in which a clock is wrong, through the public API. */
 @Tag("slow")
-class WrongClockTest {
+class WrongClockTest implements OneSeed {
     private static final int HOUR = 3600;
 
     private SimulatedClusters clusters;
@@ -186,7 +187,7 @@ class WrongClockTest {
     }
 
     private void start(int members) {
-        clusters = SimulatedClusters.of(members).seed(1).seeds(0).durable().start();
+        clusters = SimulatedClusters.of(members).seed(seed()).seeds(0).durable().start();
         run(10);
     }
 

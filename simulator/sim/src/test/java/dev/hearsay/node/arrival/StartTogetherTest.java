@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -163,10 +162,10 @@ class StartTogetherTest {
         assertEquals(Outcome.READY, pool.outcome());
     }
 
-    @Test
-    void oldestMembersWaitForTheDataOfSeedsThatStartLate() {
+    @Seeded(always = 2)
+    void oldestMembersWaitForTheDataOfSeedsThatStartLate(long seed) {
         SimulatedClusters clusters = SimulatedClusters.of(39)
-                .seed(2)
+                .seed(seed)
                 .seeds(0, 1, 2)
                 .bootstrapWaits()
                 .durable(node -> node < 2)

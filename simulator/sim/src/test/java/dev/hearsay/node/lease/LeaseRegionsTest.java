@@ -3,6 +3,7 @@ package dev.hearsay.node.lease;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.Latency;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.Zones;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three regions, 150 ms apart, each with one voter and many candidates. */
 @Tag("slow")
-class LeaseRegionsTest {
+class LeaseRegionsTest implements OneSeed {
     private static final int MEMBERS = 45;
 
     @ParameterizedTest
@@ -28,7 +29,7 @@ class LeaseRegionsTest {
                 .between(1, 2, line)
                 .between(0, 2, line);
         SimulatedClusters clusters = SimulatedClusters.of(MEMBERS)
-                .seed(region)
+                .seed(seed() + region)
                 .zones(regions)
                 .voters(0, 1, 2)
                 .together()

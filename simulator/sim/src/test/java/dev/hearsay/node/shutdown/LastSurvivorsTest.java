@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.ShutdownReport;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.seeds.RandomSeeds;
 import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nearly all members are gone at once, and a survivor has to find out who is left. */
 @Tag("slow")
-class LastSurvivorsTest {
+class LastSurvivorsTest implements OneSeed {
     @ParameterizedTest
     @CsvSource({
         "16, 9, false, 3",
@@ -122,9 +123,9 @@ class LastSurvivorsTest {
         return held;
     }
 
-    private static SimulatedClusters settled(int members) {
+    private SimulatedClusters settled(int members) {
         SimulatedClusters sim =
-                SimulatedClusters.of(members).seed(3).seeds(0, 1, 2).start();
+                SimulatedClusters.of(members).seed(seed()).seeds(0, 1, 2).start();
         sim.run(ofSeconds(12));
         sim.await(sim.cluster(3).state().map("m", Codec.TEXT).put("k", "v"), ofSeconds(1));
         sim.run(ofSeconds(3));

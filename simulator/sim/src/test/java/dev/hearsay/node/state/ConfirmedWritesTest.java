@@ -92,7 +92,7 @@ class ConfirmedWritesTest implements OneSeed {
 
     private long lostInKills(int kills, int copies) {
         start(SimulatedClusters.of(3).seed(seed()).seeds(0, 1, 2));
-        Random random = new Random(1);
+        Random random = new Random(seed());
         List<String> completed = new ArrayList<>();
         for (int kill = 0; kill < kills; kill++) {
             int writer = random.nextInt(3);

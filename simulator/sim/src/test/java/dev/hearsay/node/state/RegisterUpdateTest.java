@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State.SharedRegister;
 import dev.hearsay.core.state.StateOverrun;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,13 +28,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a program needs for a CRDT of its own: writes that replace only what was read, and typed per-member values. */
-class RegisterUpdateTest {
+class RegisterUpdateTest implements OneSeed {
     private static final Codec<BitSet> BITS = Codec.of(BitSet::toByteArray, BitSet::valueOf);
     private static final Codec<Integer> NUMBER = Codec.of(
             number -> Codec.TEXT.encode(number.toString()), bytes -> Integer.valueOf(Codec.TEXT.decode(bytes)));
 
     private final SimulatedClusters sim =
-            SimulatedClusters.of(3).seeds(0, 1).together().start();
+            SimulatedClusters.of(3).seed(seed()).seeds(0, 1).together().start();
 
     @AfterEach
     void close() {
@@ -76,7 +77,7 @@ class RegisterUpdateTest {
 
     @Test
     void membersThatReadMergeAndWriteLoseNoUpdate() {
-        Random random = new Random(1);
+        Random random = new Random(seed());
         for (int i = 0; i < 900; i++) {
             int bit = i;
             var register = sim.cluster(i % 3).state().register("seen", BITS);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.coordinate.Coordinate;
+import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -69,18 +70,15 @@ class CoordinateAccuracyTest {
     }
 
     /** Ledlie et al. 2007, section 5.3: what only pulls on one another drifts away together; gravity holds it. */
-    @Test
-    void gravityPullsADriftedClusterBackToTheOrigin() {
-        Duration side = Duration.ofMillis(500);
-        for (long seed = 1; seed <= 11; seed++) {
-            VivaldiSimulation square = new VivaldiSimulation(
-                    Landscape.square(side),
-                    seed,
-                    List.of(corner(0, 0), corner(0, 0.5), corner(0.5, 0.5), corner(0.5, 0)));
-            double before = square.run(1_000).drift();
-            double after = square.run(20_000).drift();
-            assertTrue(after <= 0.8 * before, "seed " + seed + ": " + before + " s, later " + after + " s");
-        }
+    @Seeded(11)
+    void gravityPullsADriftedClusterBackToTheOrigin(long seed) {
+        VivaldiSimulation square = new VivaldiSimulation(
+                Landscape.square(Duration.ofMillis(500)),
+                seed,
+                List.of(corner(0, 0), corner(0, 0.5), corner(0.5, 0.5), corner(0.5, 0)));
+        double before = square.run(1_000).drift();
+        double after = square.run(20_000).drift();
+        assertTrue(after <= 0.8 * before, before + " s, later " + after + " s");
     }
 
     @Test
