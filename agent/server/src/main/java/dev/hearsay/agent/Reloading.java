@@ -23,20 +23,8 @@ import org.slf4j.LoggerFactory;
  * Reloads the configuration of a running agent. {@link Setting} marks the values that can change, and all others keep theirs until
  * the next start. If any file has a mistake, nothing changes.
  */
-final class Reloading {
+record Reloading(ConfigSource source, AgentCluster cluster, EventHandlers handlers, CurrentSettings current) {
     private static final Logger LOG = LoggerFactory.getLogger(Reloading.class);
-
-    private final ConfigSource source;
-    private final AgentCluster cluster;
-    private final EventHandlers handlers;
-    private final CurrentSettings current;
-
-    Reloading(ConfigSource source, AgentCluster cluster, EventHandlers handlers, CurrentSettings current) {
-        this.source = source;
-        this.cluster = cluster;
-        this.handlers = handlers;
-        this.current = current;
-    }
 
     /** Reloads, logs the changes, and returns the mistakes and refusals. */
     synchronized List<String> run() {

@@ -16,19 +16,13 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Carries MCP as Streamable HTTP: one message or batch in each POST, answered with JSON. It needs no sessions and no event streams. */
-public final class HttpTransport {
+public record HttpTransport(McpServer server) {
     private static final String VERSION_HEADER = "MCP-Protocol-Version";
     private static final String BASE64_START = "=?base64?";
     private static final String BASE64_END = "?=";
 
     /** How soon the server notices that a client has hung up, which cancels its request. */
     private static final int HANG_UP_MILLIS = 100;
-
-    private final McpServer server;
-
-    public HttpTransport(McpServer server) {
-        this.server = server;
-    }
 
     /** Answers one POST. */
     public void serve(Call call) throws IOException, Problem, InterruptedException, ExecutionException {

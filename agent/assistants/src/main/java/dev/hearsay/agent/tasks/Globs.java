@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * Braces are expanded. Wildcards stay, so that they also cover files that do not exist yet. A library can match a pattern
  * against a path, but two claims need the intersection of two patterns.
  */
-final class Globs {
+record Globs(Workspace workspace) {
     static final int MAX_PATHS = 100;
 
     private static final String ANY_FOLDERS = "**";
@@ -24,12 +24,6 @@ final class Globs {
     /** Character classes, lists, negation, extended globs and regular expressions. */
     private static final Pattern UNSUPPORTED =
             Pattern.compile("[\\[\\]{},|]|^[!^]|[@+!?*]\\(|\\.\\+|\\$$|.\\*\\*|\\*\\*.");
-
-    private final Workspace workspace;
-
-    Globs(Workspace workspace) {
-        this.workspace = workspace;
-    }
 
     /** Expands braces, and refuses the patterns that would protect nothing. */
     List<String> expand(List<String> given) {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the boards of all other live members. Confined to the board's thread, on which its futures complete. */
-final class Peers {
+record Peers(Cluster cluster, ScheduledExecutorService loop) {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final long RETRY_MILLIS = 50;
 
@@ -33,16 +33,8 @@ final class Peers {
     /** Makes the receiver fetch all that the sender has written. */
     private static final RequestType<String, String> CATCH_UP = request("catch-up");
 
-    private final Cluster cluster;
-    private final ScheduledExecutorService loop;
-
     /** A reply. Its text is empty if the member is gone or has no board, and null if the member is live but silent. */
     record Answer(String member, @Nullable String text) {}
-
-    Peers(Cluster cluster, ScheduledExecutorService loop) {
-        this.cluster = cluster;
-        this.loop = loop;
-    }
 
     static RequestType<String, String> request(String name) {
         return RequestType.of(ItemMap.PREFIX + name, Codec.TEXT, Codec.TEXT).withTimeout(TIMEOUT);

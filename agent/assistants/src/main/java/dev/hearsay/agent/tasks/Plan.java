@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** Adds and changes tasks, which any member may do without holding them. Confined to the board's thread. */
-final class Plan {
+record Plan(Executor loop, TaskGraph graph, Peers peers, Work work, Mail mail, Author author) {
     private static final int MAX_AFTER = 100;
     private static final int ID_LETTERS = 7;
 
@@ -19,22 +19,6 @@ final class Plan {
 
     /** Makes the receiver give up the tasks that it has lost, before it answers. */
     private static final RequestType<String, String> DROP_LOST = Peers.request("drop-lost");
-
-    private final Executor loop;
-    private final TaskGraph graph;
-    private final Peers peers;
-    private final Work work;
-    private final Mail mail;
-    private final Author author;
-
-    Plan(Executor loop, TaskGraph graph, Peers peers, Work work, Mail mail, Author author) {
-        this.loop = loop;
-        this.graph = graph;
-        this.peers = peers;
-        this.work = work;
-        this.mail = mail;
-        this.author = author;
-    }
 
     Cluster.Subscription serve(Cluster cluster) {
         return cluster.onRequestAsync(

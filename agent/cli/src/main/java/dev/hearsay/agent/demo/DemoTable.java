@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Draws a {@link DemoView} as a table: a row for each observer, a column for each member. */
-final class DemoTable {
+record DemoTable(List<String> names, DemoView view, boolean colors) {
     private static final int WIDE = 9;
     private static final Map<String, String> COLORS = Map.of(
             "alive", "\u001b[32m",
@@ -14,16 +14,6 @@ final class DemoTable {
             "left", "\u001b[2m",
             "leaving", "\u001b[2m");
     private static final String PLAIN = "\u001b[0m";
-
-    private final List<String> names;
-    private final DemoView view;
-    private final boolean colors;
-
-    DemoTable(List<String> names, DemoView view, boolean colors) {
-        this.names = names;
-        this.view = view;
-        this.colors = colors;
-    }
 
     /** Returns the table's lines, with an empty one before and after. */
     List<String> lines() {

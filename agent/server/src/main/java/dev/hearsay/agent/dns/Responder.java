@@ -10,7 +10,7 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the bytes of a query into those of its response: header, errors, EDNS and truncation. One thread. */
-final class Responder {
+record Responder(Zone zone, BooleanSupplier ready, DnsFigures figures) {
     /** The longest message that TCP can frame. */
     static final int MAX_TCP_BYTES = 65_535;
 
@@ -25,16 +25,6 @@ final class Responder {
     private static final int RECURSION_DESIRED = 0x0100;
     private static final int CHECKING_DISABLED = 0x0010;
     private static final int CODE = 0x000f;
-
-    private final Zone zone;
-    private final BooleanSupplier ready;
-    private final DnsFigures figures;
-
-    Responder(Zone zone, BooleanSupplier ready, DnsFigures figures) {
-        this.zone = zone;
-        this.ready = ready;
-        this.figures = figures;
-    }
 
     /**
      * Returns the response, or null if the message is no query. Two servers that answered responses could keep each other busy for ever.

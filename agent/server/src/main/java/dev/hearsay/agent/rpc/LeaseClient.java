@@ -7,9 +7,7 @@ import java.time.Duration;
 import java.util.Locale;
 
 /** Leases and claims through a running agent, over its {@link RpcClient}. {@code RpcLock} has the rules. */
-public final class LeaseClient {
-    private final RpcClient agent;
-
+public record LeaseClient(RpcClient agent) {
     /** What has become of a request. */
     public enum State {
         WAITING,
@@ -24,10 +22,6 @@ public final class LeaseClient {
      * @param remaining how long the name stays held, counted from before the poll was sent
      */
     public record Poll(State state, long token, Duration remaining) {}
-
-    public LeaseClient(RpcClient agent) {
-        this.agent = agent;
-    }
 
     /** Asks for a name. Follow it with {@link #poll}, at least every five seconds. */
     public void acquire(String name, boolean claim, boolean once) throws IOException, RpcException {

@@ -6,13 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /** Asks a running agent about models, over its {@link RpcClient}. {@code RpcModels} has the fields. */
-public final class ModelClient {
-    private final RpcClient agent;
-
-    public ModelClient(RpcClient agent) {
-        this.agent = agent;
-    }
-
+public record ModelClient(RpcClient agent) {
     /** Returns the JSON of {@code GET /v1/models}, for one model or, with an empty name, for all. */
     public byte[] list(String name) throws IOException, RpcException {
         return agent.call(RpcCommand.MODELS_LIST, map("Name", name)).bytes("Json");

@@ -23,15 +23,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code topic-follow} takes {@code Name} and {@code Last}. {@link TopicStream} sends the items.
  * </ul>
  */
-final class RpcMessages {
+record RpcMessages(Cluster cluster) {
     /** The longest body of {@code request}. */
     static final int MAX_REQUEST_BYTES = Request.MAX_BYTES + (1 << 16);
-
-    private final Cluster cluster;
-
-    RpcMessages(Cluster cluster) {
-        this.cluster = cluster;
-    }
 
     Map<String, @Nullable Object> request(RpcMap body) throws RpcException {
         Duration timeout = Duration.ofNanos(body.number("Timeout"));

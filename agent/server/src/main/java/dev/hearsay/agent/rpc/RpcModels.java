@@ -23,13 +23,7 @@ import org.jspecify.annotations.Nullable;
  *       for each part of the file, and then {@code Bytes}.
  * </ul>
  */
-final class RpcModels {
-    private final Cluster cluster;
-
-    RpcModels(Cluster cluster) {
-        this.cluster = cluster;
-    }
-
+record RpcModels(Cluster cluster) {
     Map<String, @Nullable Object> list(RpcMap body) throws RpcException {
         String name = body.text("Name");
         Models models = RpcActions.checked(() -> Models.of(cluster));

@@ -31,13 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
  *       and {@code report} (with {@code Status} and {@code Output}) need an {@code ID}.
  * </ul>
  */
-final class RpcServices {
-    private final Services services;
-
-    RpcServices(Services services) {
-        this.services = services;
-    }
-
+record RpcServices(Services services) {
     Map<String, @Nullable Object> list(String name) {
         List<String> names = name.isEmpty() ? services.names() : List.of(name);
         List<ServiceInstance> instances = names.stream()

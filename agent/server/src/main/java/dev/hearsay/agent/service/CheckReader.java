@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Reads one check in Consul's form. Every mistake is a {@link DefinitionException}. */
-final class CheckReader {
+record CheckReader(Fields fields) {
     /** Consul's default for scripts. */
     private static final Duration SCRIPT_TIMEOUT = Duration.ofSeconds(30);
 
@@ -62,12 +62,6 @@ final class CheckReader {
             OTHER_TYPE,
             "os_service",
             OTHER_TYPE);
-
-    private final Fields fields;
-
-    CheckReader(Fields fields) {
-        this.fields = fields;
-    }
 
     /** Reads a check within the definition of this service. */
     Check inside(Service service) {

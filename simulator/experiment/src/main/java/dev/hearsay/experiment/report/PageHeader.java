@@ -10,13 +10,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** The head of the page: what was run, whether it came out as expected, and the way to the sections. */
-final class PageHeader {
-    private final RunResult result;
-
-    PageHeader(RunResult result) {
-        this.result = result;
-    }
-
+record PageHeader(RunResult result) {
     /** Returns the header's HTML. */
     String write() {
         Html top = Page.header("Hearsay simulation", result.scenario(), badge(), result.passed())

@@ -16,13 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Does what operators do: deploys, cold starts, scaling, new machines and restores. A returned action undoes the step. */
-final class Operations {
-    private final ScenarioCluster cluster;
-
-    Operations(ScenarioCluster cluster) {
-        this.cluster = cluster;
-    }
-
+record Operations(ScenarioCluster cluster) {
     /**
      * Restarts the group at that place of the order, then the later ones. A group that is down at the end still starts.
      */

@@ -9,15 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Finds contradictions between the parts of a scenario before it runs. */
-final class Checks {
-    private final Scenario scenario;
-    private final Problems problems;
-
-    Checks(Scenario scenario, Problems problems) {
-        this.scenario = scenario;
-        this.problems = problems;
-    }
-
+record Checks(Scenario scenario, Problems problems) {
     void run() {
         beginnings();
         scenario.expectations().forEach(this::possible);

@@ -5,19 +5,11 @@ import java.time.Duration;
 import java.util.List;
 
 /** Checks that another member has all writes of a process when its leave completes, if a peer stays within its reach. */
-final class HandoffChecks {
+record HandoffChecks(Stage stage, DataModel model) {
     /** For so many protocol periods after an obstacle, members may still think each other failed. */
     private static final int HEALING_PERIODS = 5;
 
     private static final Duration FASTEST_LEAVE = Duration.ofSeconds(2);
-
-    private final Stage stage;
-    private final DataModel model;
-
-    HandoffChecks(Stage stage, DataModel model) {
-        this.stage = stage;
-        this.model = model;
-    }
 
     /**
      * A process is about to leave. Returns the check for when it has.

@@ -18,19 +18,7 @@ import java.util.List;
  *   <li>A warning names the owners that run no handoff.
  * </ul>
  */
-final class OwnerChecks {
-    private final Stage stage;
-    private final PartitionPool pool;
-    private final PartitionsWorkload.Settings settings;
-    private final HolderChecks handoffs;
-
-    OwnerChecks(Stage stage, PartitionsWorkload.Settings settings, PartitionPool pool, HolderChecks handoffs) {
-        this.stage = stage;
-        this.pool = pool;
-        this.settings = settings;
-        this.handoffs = handoffs;
-    }
-
+record OwnerChecks(Stage stage, PartitionsWorkload.Settings settings, PartitionPool pool, HolderChecks handoffs) {
     /** Call it once in each {@link PartitionPool#WATCH}. */
     void watch() {
         pool.up().forEach(this::checkMap);

@@ -15,19 +15,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Shows changes of shared state as they come, a line each, until the agent or the user ends it. */
-final class StateWatch {
-    private final PrintStream out;
-    private final PrintStream err;
-    private final boolean json;
-    private final boolean base64;
-
-    StateWatch(PrintStream out, PrintStream err, boolean json, boolean base64) {
-        this.out = out;
-        this.err = err;
-        this.json = json;
-        this.base64 = base64;
-    }
-
+record StateWatch(PrintStream out, PrintStream err, boolean json, boolean base64) {
     /** Runs until the agent or the reader of the output ends, and returns the exit code. */
     int run(RpcClient agent, @Nullable StateType type, String collection) throws IOException, RpcException {
         agent.state().watch(type, collection);

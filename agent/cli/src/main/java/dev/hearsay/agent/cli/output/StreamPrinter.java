@@ -11,15 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Prints the items of an agent's stream, until the agent, the user or the reader of the output has gone. */
-public final class StreamPrinter {
-    private final PrintStream out;
-    private final PrintStream err;
-
-    public StreamPrinter(PrintStream out, PrintStream err) {
-        this.out = out;
-        this.err = err;
-    }
-
+public record StreamPrinter(PrintStream out, PrintStream err) {
     /**
      * Runs until the end; returns the exit code.
      *

@@ -21,17 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Prints the results of {@code hearsay peer}, as text or JSON. What strangers have written is escaped. */
-final class PeerPrinter {
-    private final PrintStream out;
-    private final PrintStream err;
-    private final boolean json;
-
-    PeerPrinter(PrintStream out, PrintStream err, boolean json) {
-        this.out = out;
-        this.err = err;
-        this.json = json;
-    }
-
+record PeerPrinter(PrintStream out, PrintStream err, boolean json) {
     /** Runs the action once the reader of the output has gone. */
     void whenUnread(Runnable action) {
         if (out instanceof StandardOutput standard) {

@@ -16,16 +16,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Prints the instances that an agent has sent, as text or JSON. */
-public final class ServicePrinter {
-
-    private final PrintStream out;
-    private final boolean json;
-
-    public ServicePrinter(PrintStream out, boolean json) {
-        this.out = out;
-        this.json = json;
-    }
-
+public record ServicePrinter(PrintStream out, boolean json) {
     /** Prints one line of a watch. */
     public void change(RpcMap instance) {
         String time = Instant.now().truncatedTo(ChronoUnit.MILLIS).toString();

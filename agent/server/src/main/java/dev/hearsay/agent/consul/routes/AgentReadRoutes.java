@@ -27,20 +27,12 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** {@code /v1/status} and the reads of {@code /v1/agent}: this member, its services and its checks. */
-public final class AgentReadRoutes {
+public record AgentReadRoutes(Cluster cluster, String datacenter) {
     /** The release of Consul whose API this imitates: the first with {@code DisableRedirects}. Clients choose features by it. */
     private static final String API_VERSION = "1.12.0";
 
     private static final String REVISION = "hearsay-" + Version.text();
     private static final String MAINTENANCE = "maintenance";
-
-    private final Cluster cluster;
-    private final String datacenter;
-
-    public AgentReadRoutes(Cluster cluster, String datacenter) {
-        this.cluster = cluster;
-        this.datacenter = datacenter;
-    }
 
     record Self(
             Config config,

@@ -15,15 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** {@code /v1/coordinate}, from which {@code consul rtt} estimates round trips. Drift alone does not end a wait. */
-public final class CoordinateRoutes {
-    private final Cluster cluster;
-    private final String datacenter;
-
-    public CoordinateRoutes(Cluster cluster, String datacenter) {
-        this.cluster = cluster;
-        this.datacenter = datacenter;
-    }
-
+public record CoordinateRoutes(Cluster cluster, String datacenter) {
     record Coord(List<Double> vec, double error, double adjustment, double height) {}
 
     record Entry(String node, String segment, Coord coord) {}

@@ -22,16 +22,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** {@code /v1/health}: instances with their checks, and checks by service, member or status. */
-public final class HealthRoutes {
+public record HealthRoutes(Cluster cluster, String datacenter) {
     private static final Set<String> STATES = Set.of("any", "passing", "warning", "critical", "unknown", "maintenance");
-
-    private final Cluster cluster;
-    private final String datacenter;
-
-    public HealthRoutes(Cluster cluster, String datacenter) {
-        this.cluster = cluster;
-        this.datacenter = datacenter;
-    }
 
     record ServiceEntry(Node node, AgentService service, List<HealthCheck> checks) {}
 

@@ -23,20 +23,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/kv}, without locks. */
-public final class KvRoutes {
+public record KvRoutes(KvStore store, KvIndex index) {
     private static final Pattern NEEDLESS_SEGMENTS = Pattern.compile("/(?:\\.?/)++");
     private static final Pattern NEEDLESS_END = Pattern.compile("/\\.?/\\z");
 
     /** What Consul refuses since 1.22. */
     private static final Pattern INVALID_KEY = Pattern.compile("\\A\\s|\\s\\z|(\\A|/)\\.\\.(/|\\z)");
-
-    private final KvStore store;
-    private final KvIndex index;
-
-    public KvRoutes(KvStore store, KvIndex index) {
-        this.store = store;
-        this.index = index;
-    }
 
     /** The value is in Base64, and null if it is empty. */
     record Pair(

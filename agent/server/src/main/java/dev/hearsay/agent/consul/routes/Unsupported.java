@@ -5,20 +5,12 @@ import dev.hearsay.agent.consul.http.Request;
 import java.util.List;
 
 /** Refuses the parts of Consul that would mislead a client if they were ignored. */
-public final class Unsupported {
+public record Unsupported(String datacenter, boolean allowConsistent) {
     private static final List<String> CONSENSUS_PARAMETERS = List.of("cas", "acquire", "release");
     private static final List<String> CONSENSUS_PATHS =
             List.of("/v1/session", "/v1/txn", "/v1/snapshot", "/v1/operator/raft");
     private static final List<String> CATALOG_WRITES = List.of("/v1/catalog/register", "/v1/catalog/deregister");
     private static final List<String> TENANCY_PARAMETERS = List.of("ns", "partition", "peer");
-
-    private final String datacenter;
-    private final boolean allowConsistent;
-
-    public Unsupported(String datacenter, boolean allowConsistent) {
-        this.datacenter = datacenter;
-        this.allowConsistent = allowConsistent;
-    }
 
     /** Throws a {@link Refusal} if the request asks for one of them. */
     public void refuse(Request request) {

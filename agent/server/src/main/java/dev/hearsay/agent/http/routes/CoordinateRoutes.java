@@ -19,13 +19,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Where members are in the network. */
-final class CoordinateRoutes {
-    private final Cluster cluster;
-
-    CoordinateRoutes(Cluster cluster) {
-        this.cluster = cluster;
-    }
-
+record CoordinateRoutes(Cluster cluster) {
     /** A member's coordinate; see {@link Coordinate}. */
     record CoordinateBody(
             @Field("The member") String name,

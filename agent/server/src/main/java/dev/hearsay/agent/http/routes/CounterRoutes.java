@@ -23,15 +23,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The counters and registers that all members share. */
-final class CounterRoutes {
+record CounterRoutes(Cluster cluster) {
     /** The context of a register that was empty, whose GET has no answer that could carry one. */
     private static final String NO_VALUES = "none";
-
-    private final Cluster cluster;
-
-    CounterRoutes(Cluster cluster) {
-        this.cluster = cluster;
-    }
 
     /** A counter. */
     record CounterBody(

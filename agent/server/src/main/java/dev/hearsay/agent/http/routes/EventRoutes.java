@@ -13,13 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** User events. */
-final class EventRoutes {
-    private final Cluster cluster;
-
-    EventRoutes(Cluster cluster) {
-        this.cluster = cluster;
-    }
-
+record EventRoutes(Cluster cluster) {
     /** A user event to send. */
     record EventBody(
             @Field("What happened, as 'deploy'") String name,

@@ -19,13 +19,7 @@ import java.util.TreeSet;
  * Shows which encryption keys the members have, to follow a rotation. It shows only fingerprints, because a key gives
  * full access to the cluster, which a web page should not get.
  */
-final class KeyRoutes {
-    private final Cluster cluster;
-
-    KeyRoutes(Cluster cluster) {
-        this.cluster = cluster;
-    }
-
+record KeyRoutes(Cluster cluster) {
     /** Keys of the cluster. */
     record KeyList(
             @Field("Live members that were asked") int members,

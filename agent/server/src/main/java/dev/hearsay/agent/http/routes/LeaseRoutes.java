@@ -12,13 +12,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** Shows who holds leases and claims. */
-final class LeaseRoutes {
-    private final Cluster cluster;
-
-    LeaseRoutes(Cluster cluster) {
-        this.cluster = cluster;
-    }
-
+record LeaseRoutes(Cluster cluster) {
     List<Route> routes() {
         return List.of(Route.of(GET, "/v1/leases", "The voters, and who holds leases and claims", this::leases)
                 .answers(200, LeasesBody.class));

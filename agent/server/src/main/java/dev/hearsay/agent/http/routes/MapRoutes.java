@@ -21,13 +21,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The maps that all members share. */
-final class MapRoutes {
-    private final Cluster cluster;
-
-    MapRoutes(Cluster cluster) {
-        this.cluster = cluster;
-    }
-
+record MapRoutes(Cluster cluster) {
     /** A part of a map. */
     record MapBody(
             @Field("The map") String map,

@@ -22,15 +22,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The route for queries. It returns all answers at the end, or streams each as it comes. */
-final class QueryRoutes {
+record QueryRoutes(HttpContext context) {
     /** The longest timeout of a query, because the HTTP request waits for it. */
     static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
-
-    private final HttpContext context;
-
-    QueryRoutes(HttpContext context) {
-        this.context = context;
-    }
 
     /** A query to send; see {@link QueryRequest}. */
     record QueryBody(

@@ -25,15 +25,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Changes the services of this agent: registration, reports of TTL checks, and maintenance. */
-final class RegistrationRoutes {
+record RegistrationRoutes(Cluster cluster) {
     private static final String SERVICE_MAINTENANCE = "/v1/agent/services/{id}/maintenance";
     private static final String MAINTENANCE = "/v1/agent/maintenance";
-
-    private final Cluster cluster;
-
-    RegistrationRoutes(Cluster cluster) {
-        this.cluster = cluster;
-    }
 
     /** The ids that later requests need. */
     record RegisteredBody(

@@ -24,17 +24,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Finds the services of all members. {@link RegistrationRoutes} changes those of this agent. */
-final class ServiceRoutes {
+record ServiceRoutes(Cluster cluster, RunningAgent agent) {
     private static final String SERVICE = "only services of that name, in any letter case; any of those given";
     private static final String LIMIT = "most instances to show, 1 to 1000000; all by default";
-
-    private final Cluster cluster;
-    private final RunningAgent agent;
-
-    ServiceRoutes(Cluster cluster, RunningAgent agent) {
-        this.cluster = cluster;
-        this.agent = agent;
-    }
 
     /** A summary of a service's matching instances. */
     record ServiceSummary(

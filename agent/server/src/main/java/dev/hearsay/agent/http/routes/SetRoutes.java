@@ -22,13 +22,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The sets that all members share. */
-final class SetRoutes {
-    private final Cluster cluster;
-
-    SetRoutes(Cluster cluster) {
-        this.cluster = cluster;
-    }
-
+record SetRoutes(Cluster cluster) {
     /** A part of a set. */
     record SetBody(
             @Field("The set") String set,

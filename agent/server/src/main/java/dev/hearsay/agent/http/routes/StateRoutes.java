@@ -28,13 +28,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The routes for the overview of shared state, the members' facts and the quarantine. */
-final class StateRoutes {
-    private final Cluster cluster;
-
-    StateRoutes(Cluster cluster) {
-        this.cluster = cluster;
-    }
-
+record StateRoutes(Cluster cluster) {
     /** The overview of shared state. */
     record StateBody(
             @Field("fact, map, set, counter and register") List<TypeBody> types,

@@ -19,13 +19,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** What happens in the cluster, as it happens. */
-final class StreamRoutes {
-    private final HttpContext context;
-
-    StreamRoutes(HttpContext context) {
-        this.context = context;
-    }
-
+record StreamRoutes(HttpContext context) {
     List<Route> routes() {
         return List.of(Route.of(
                         GET,
