@@ -14,17 +14,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Answers for {@link Pool} from a node's joins and presence. */
-final class NodePool implements Pool, Feature {
+record NodePool(FeatureContext context, Joins joins) implements Pool, Feature {
     /** A refusal takes one round trip, and a second more if a packet is lost. */
     private static final long REFUSAL_NANOS = 2_000_000_000;
-
-    private final FeatureContext context;
-    private final Joins joins;
-
-    NodePool(FeatureContext context, Joins joins) {
-        this.context = context;
-        this.joins = joins;
-    }
 
     @Override
     public void seeds(Seeds seeds, List<? extends SeedSource> sources) {

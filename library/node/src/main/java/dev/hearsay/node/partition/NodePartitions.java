@@ -238,10 +238,8 @@ public final class NodePartitions implements Partitions.Lifecycle, OwnedKeys, Ha
 
     private void handle(
             String prefix, String name, BiFunction<HandoffDriver, Request<byte[]>, CompletableFuture<byte[]>> handler) {
-        context
-                .onRequest(
-                        RequestType.of(prefix + name),
-                        request -> handler.apply(requireNonNull(handoffs.get(name)), request));
+        context.onRequest(
+                RequestType.of(prefix + name), request -> handler.apply(requireNonNull(handoffs.get(name)), request));
     }
 
     Arrival.Stage arrival() {

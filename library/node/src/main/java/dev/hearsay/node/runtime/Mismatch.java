@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * Tells the operator what to do when two sides differ in keys, labels or transports. memberlist reports that in a few
  * words, or not at all. Its words stay in front, because people search for them. One for each node; belongs to its loop.
  */
-public final class Mismatch {
+public record Mismatch(ConditionList conditions) {
     private static final String KEYS_DIFFER = "the keys differ, so compare the keys of both sides";
     private static final String SEPARATE_CLUSTERS =
             ", or give separate applications each its own label (hearsay.label)";
@@ -23,12 +23,6 @@ public final class Mismatch {
     private static final String LABELS_DIFFER = "the labels differ, so compare the labels of both sides";
 
     private static final Logger log = LoggerFactory.getLogger(Mismatch.class);
-
-    private final ConditionList conditions;
-
-    public Mismatch(ConditionList conditions) {
-        this.conditions = conditions;
-    }
 
     /** Returns what an unreadable reply says about a seed. */
     public static SeedAnswer outcome(WireException e) {
