@@ -176,13 +176,8 @@ public sealed interface Event {
      */
     record StateCompared(String member, boolean complete) implements Event {}
 
-    /**
-     * The handoff of shared state before a leave is over.
-     *
-     * @param complete whether a member that stays has everything, or there was nothing to lose
-     * @param writes this node's own writes that no other member has confirmed; 0 if it is complete
-     */
-    record StateHandedOff(boolean complete, int writes) implements Event {}
+    /** The handoff of shared state before a leave is over, whether or not a member has taken everything. */
+    record StateHandedOff() implements Event {}
 
     /** This node has told the others that it leaves; the driver may stop it. */
     record LeaveCompleted() implements Event {}

@@ -212,33 +212,19 @@ final class SnapshotKeeper implements Remembered {
         int to = Math.min(known.size(), from + TRIED_AT_ONCE);
         List<String> tried = known.subList(from, to);
         log.info("member '{}' attempts to re-join members that it remembers: {}", cluster.nodeName(), tried);
-        var _ = cluster.rejoin(tried)
-                .whenComplete((result, failure) -> cluster.execute(() -> {
-                    List<String> others = new ArrayList<>(known);
-                    boolean some = result != null && others.removeAll(own(result));
-                    attempt(
-                            cluster,
-                            loop,
-                            intervalNanos,
-                            others,
-                            joined(cluster, result) ? others.size() : some ? from : to);
-                }));
-    }
-
-    /** Returns the remembered addresses that have turned out to be this node's own. */
-    private static List<String> own(JoinResult result) {
-        return result.seeds().stream()
-                .filter(JoinResult.Seed::self)
-                .map(JoinResult.Seed::seed)
-                .toList();
-    }
-
-    private static boolean joined(NetCluster cluster, @Nullable JoinResult result) {
-        if (result == null || result.contacted() == 0) {
-            return false;
-        }
-        log.info("member '{}' has re-joined through {} members", cluster.nodeName(), result.contacted());
-        return true;
+        var _ = cluster.rejoin(tried).whenComplete((result, _) -> cluster.execute(() -> {
+            List<String> others = new ArrayList<>(known);
+            if (result != null) {
+                // Some addresses may have turned out to be this node's own.
+                result.seeds().stream().filter(JoinResult.Seed::self).forEach(own -> others.remove(own.seed()));
+            }
+            int next = others.size() < known.size() ? from : to;
+            if (result != null && result.contacted() > 0) {
+                log.info("member '{}' has re-joined through {} members", cluster.nodeName(), result.contacted());
+                next = others.size();
+            }
+            attempt(cluster, loop, intervalNanos, others, next);
+        }));
     }
 
     /** Records an event, if it concerns the file. */

@@ -43,7 +43,8 @@ public final class ClusterBoundary {
     public boolean sharesMember(List<MemberClaim> claims) {
         for (MemberClaim claim : claims) {
             Member known = table.find(claim.node());
-            if (isRemembered(claim) || (known != null && known.address().equals(claim.address()))) {
+            if (Objects.equals(claim.address(), remembered.get(claim.node()))
+                    || (known != null && isAbout(claim, known))) {
                 return true;
             }
         }
@@ -108,9 +109,5 @@ public final class ClusterBoundary {
 
     private static boolean isAbout(MemberClaim claim, Member member) {
         return claim.node().equals(member.name()) && claim.address().equals(member.address());
-    }
-
-    private boolean isRemembered(MemberClaim claim) {
-        return Objects.equals(claim.address(), remembered.get(claim.node()));
     }
 }

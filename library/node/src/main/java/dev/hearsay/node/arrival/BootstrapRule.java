@@ -2,7 +2,6 @@ package dev.hearsay.node.arrival;
 
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.api.internal.BootstrapWaits;
-import dev.hearsay.node.arrival.Evidence.Wait;
 import dev.hearsay.node.presence.SilentMembers;
 import java.time.Duration;
 import java.util.List;
@@ -86,10 +85,6 @@ record BootstrapRule(
         boolean isEndless() {
             return nanos == FOREVER;
         }
-
-        String textWithHosts() {
-            return text + hosts;
-        }
     }
 
     /** Returns the time until the member may bootstrap if nothing changes; 0 or less if the member may. */
@@ -106,10 +101,9 @@ record BootstrapRule(
                 && decide().isEndless();
     }
 
-    Wait minimumWait() {
-        return waits.minimum().isZero()
-                ? Wait.NONE
-                : searchNanos < waits.minimum().toNanos() ? Wait.RUNNING : Wait.OVER;
+    /** Returns what is left of the time that the member waits whatever its seeds say; 0 or less if nothing is. */
+    long minimumNanos() {
+        return waits.minimum().toNanos() - searchNanos;
     }
 
     Row decide() {
@@ -168,7 +162,7 @@ record BootstrapRule(
     }
 
     private Row after(long nanos, String text) {
-        long minimum = waits.minimum().toNanos() - searchNanos;
+        long minimum = minimumNanos();
         boolean bySetting = !waits.setting().isEmpty() && (minimum > 0 || (nanos > 0 && !seeds.isMajority()));
         return new Row(
                 Math.max(nanos, minimum),

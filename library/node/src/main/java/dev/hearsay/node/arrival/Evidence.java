@@ -38,13 +38,6 @@ record Evidence(
         }
     }
 
-    /** The stages of the time that a member waits whatever its seeds say. */
-    enum Wait {
-        NONE,
-        RUNNING,
-        OVER
-    }
-
     /** The stages of a fetch, in order. */
     enum Fetch {
         NONE,
@@ -54,10 +47,6 @@ record Evidence(
         /** This member has refused entries, and has lower limits than the other. */
         NO_ROOM,
         DONE
-    }
-
-    Wait ownWait() {
-        return rule.minimumWait();
     }
 
     /** Returns the members whose last answer was this. */

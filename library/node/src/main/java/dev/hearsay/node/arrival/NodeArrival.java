@@ -5,6 +5,7 @@ import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.internal.BootstrapWaits;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
+import dev.hearsay.core.membership.OwnLineage;
 import dev.hearsay.node.arrival.Status.Kind;
 import dev.hearsay.node.arrival.Status.Outlook;
 import dev.hearsay.node.feature.Checkup;
@@ -33,10 +34,10 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
     private @Nullable HeldQuestions questions;
     private volatile @Nullable Decision decision;
     private volatile boolean runsWithoutName;
-    private volatile BootstrapWaits waits = BootstrapWaits.DEFAULT;
+    volatile BootstrapWaits waits = BootstrapWaits.DEFAULT;
 
     /** A member that searches again does not repeat its waits. */
-    private @Nullable Long firstSearchAt;
+    long firstSearchAt;
 
     /** The seeds that a bootstrap from state files has done without, until they return. */
     private final List<SeedOutcome> notBack = new ArrayList<>();
@@ -69,7 +70,9 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
                 context.loop().snapshot().live(),
                 context.setup().state().maxEntries(),
                 context.setup().state().maxBytes(),
-                search != null && context.lifecycle().isSearching() ? search.outlook() : Outlook.ADVANCING,
+                search != null && !search.over && context.lifecycle().isSearching()
+                        ? search.outlook()
+                        : Outlook.ADVANCING,
                 isBlank(),
                 Bytes.EMPTY);
     }
@@ -89,7 +92,7 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
             return serves ? Kind.READY : Kind.UNKNOWN;
         }
         if (phase.arriving()) {
-            return search == null || search.isOver() ? Kind.JOINING : search.status();
+            return search == null || search.over ? Kind.JOINING : search.status();
         }
         // An application holds its partitions until it has given the node its seeds.
         NodePartitions partitions = context.started(NodePartitions.class);
@@ -100,29 +103,21 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
 
     /** Begins or advances the search, because something that it depends on has changed. */
     public void step() {
-        if (search == null || search.isOver()) {
-            search = context.lifecycle().isSearching() ? newSearch() : null;
+        if (context.lifecycle().isSearching() && (search == null || search.over)) {
+            firstSearchAt = search == null ? context.loop().nanoTime() : firstSearchAt;
+            search = new Search(context, this);
         }
         if (search != null) {
             search.step();
         }
     }
 
-    private Search newSearch() {
-        if (firstSearchAt == null) {
-            firstSearchAt = context.loop().nanoTime();
-        }
-        return new Search(context, joins, () -> waits, firstSearchAt, this::onStep);
-    }
-
-    private void onStep(Evidence known, Readiness readiness) {
+    /** Takes the evidence and the decision of each step of the search. */
+    void onStep(Evidence known, Readiness readiness) {
         // Members without files that start together take a cluster's id only after this step.
+        OwnLineage lineage = context.feature(NodeSharedState.class).lineage();
         if (readiness.step() == Readiness.Step.BOOTSTRAP
-                && !context.feature(NodeSharedState.class)
-                        .lineage()
-                        .stored()
-                        .ids()
-                        .isEmpty()
+                && !lineage.stored().ids().isEmpty()
                 && !isBlank()) {
             notBack.clear();
             joins.outcomes().stream().filter(seed -> !seed.hasAnswered()).forEach(notBack::add);
@@ -214,19 +209,9 @@ public final class NodeArrival implements Feature, BootstrapWaits.Target {
                 || (context.lifecycle().hasBootstrappedUnasked() && joins.hasMissedCluster());
     }
 
-    /** Returns the members that the seeds lead to and that this member has not joined, for people; empty if there are none. */
-    public String unjoined() {
-        return SeedOutcome.toResult(joins.rounds().unjoined()).failures();
-    }
-
-    /** Returns whether this process has never been ready, and has never met another member. */
-    public boolean hasMetNobody() {
-        return !context.lifecycle().hasArrived() && !joins.hasHadCompany();
-    }
-
     @Override
     public void onEvents(List<Event> events) {
-        if (search != null && !search.isOver()) {
+        if (search != null && !search.over) {
             search.onEvents(events);
         }
         for (Event event : events) {

@@ -2,7 +2,6 @@ package dev.hearsay.node.arrival;
 
 import dev.hearsay.api.Bootstrap;
 import dev.hearsay.node.arrival.Evidence.Fetch;
-import dev.hearsay.node.arrival.Evidence.Wait;
 import dev.hearsay.node.arrival.Status.Kind;
 import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.Obstacle;
@@ -92,7 +91,7 @@ record Readiness(
     }
 
     private static Kind ownStatus(Evidence known) {
-        return known.asking() ? Kind.JOINING : known.ownWait() == Wait.RUNNING ? Kind.WAITING : Kind.FOUNDING;
+        return known.asking() ? Kind.JOINING : known.rule().minimumNanos() > 0 ? Kind.WAITING : Kind.FOUNDING;
     }
 
     /** Another member's sign is not passed on, or two members would keep each other waiting after it has ended. */
@@ -119,16 +118,9 @@ record Readiness(
         String summary = refused
                 ? "the cluster refuses this member's peers"
                 : "another member gets no answer from a seed or DNS";
-        return others.isEmpty()
-                ? null
-                : blocked(
-                        Step.WAIT,
-                        ownStatus(known),
-                        new Obstacle(
-                                summary,
-                                others,
-                                "read those members' logs",
-                                refused ? Cause.REFUSAL : Cause.NO_ANSWER));
+        Cause cause = refused ? Cause.REFUSAL : Cause.NO_ANSWER;
+        Obstacle obstacle = new Obstacle(summary, others, "read those members' logs", cause);
+        return others.isEmpty() ? null : blocked(Step.WAIT, ownStatus(known), obstacle);
     }
 
     private static Readiness blocked(Step step, Kind status, Obstacle obstacle) {
@@ -167,7 +159,8 @@ record Readiness(
                         .toList())
                 .failures();
         BootstrapRule.Row row = known.rule().decide();
-        return (withHosts ? row.textWithHosts() : row.text())
+        return row.text()
+                + (withHosts ? row.hosts() : "")
                 + (row.remedy().isEmpty() ? "" : ". " + row.remedy())
                 + (starting == 0 ? "" : "; other members: " + starting + " starting")
                 + (failures.isEmpty() || !withHosts ? "" : "; unreachable seeds: " + failures);

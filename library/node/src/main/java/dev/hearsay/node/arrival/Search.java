@@ -1,12 +1,10 @@
 package dev.hearsay.node.arrival;
 
 import dev.hearsay.api.Lifecycle.Phase;
-import dev.hearsay.api.internal.BootstrapWaits;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.OwnLineage;
 import dev.hearsay.node.arrival.BootstrapRule.Origin;
 import dev.hearsay.node.arrival.Evidence.Fetch;
-import dev.hearsay.node.arrival.Evidence.Wait;
 import dev.hearsay.node.arrival.Readiness.Step;
 import dev.hearsay.node.arrival.Status.Kind;
 import dev.hearsay.node.arrival.Status.Outlook;
@@ -27,8 +25,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,11 +51,14 @@ final class Search {
     private static final long LATECOMER_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    private static final Readiness JOINING = new Readiness(Step.WAIT, Kind.JOINING, NodeLifecycle.SEARCHES, null);
+
     private static final Logger log = LoggerFactory.getLogger(Search.class);
 
     private final FeatureContext context;
     private final NodeLoop loop;
     private final NodeLifecycle lifecycle;
+    private final NodeArrival arrival;
     private final Joins joins;
     private final RetryJoin rounds;
     private final Survey survey;
@@ -69,9 +68,6 @@ final class Search {
     private final FirstFetches merge;
     private final NameCheck nameCheck;
     private final long began;
-    private final long firstBegan;
-    private final Supplier<BootstrapWaits> waits;
-    private final BiConsumer<Evidence, Readiness> onStep;
     private @Nullable Long majorityAt;
     private @Nullable Long withBrokenAt;
 
@@ -85,26 +81,18 @@ final class Search {
 
     private long widenedAt;
     private long logAfterNanos = SLOW_NANOS;
-    private Readiness readiness = new Readiness(Step.WAIT, Kind.JOINING, NodeLifecycle.SEARCHES, null);
+    private Readiness readiness = JOINING;
     private boolean blocked;
     private boolean lacksMajority;
     private boolean stepDue;
-    private boolean over;
+    boolean over;
 
-    /** @param onStep gets the evidence and the decision of each step */
-    Search(
-            FeatureContext context,
-            Joins joins,
-            Supplier<BootstrapWaits> waits,
-            long firstBegan,
-            BiConsumer<Evidence, Readiness> onStep) {
-        this.onStep = onStep;
-        this.waits = waits;
-        this.firstBegan = firstBegan;
+    Search(FeatureContext context, NodeArrival arrival) {
+        this.arrival = arrival;
         this.context = context;
         this.loop = context.loop();
         this.lifecycle = context.lifecycle();
-        this.joins = joins;
+        this.joins = arrival.joins();
         this.rounds = joins.rounds();
         this.survey = new Survey(context, this::stepSoon);
         this.lineage = context.feature(NodeSharedState.class).lineage();
@@ -125,10 +113,6 @@ final class Search {
 
     Outlook outlook() {
         return lacksMajority ? Outlook.NO_MAJORITY : blocked ? Outlook.BLOCKED : Outlook.ADVANCING;
-    }
-
-    boolean isOver() {
-        return over;
     }
 
     /** A mass start brings a latecomer thousands of events. Its answers and its ticks are enough to follow the list. */
@@ -192,7 +176,7 @@ final class Search {
             nameCheck.advance(known);
             if (readiness.step() == Step.FETCH_FROM_READY && !nameCheck.hasPassed()) {
                 // Partitions and claims begin with the fetch.
-                readiness = new Readiness(Step.WAIT, Kind.JOINING, NodeLifecycle.SEARCHES, null);
+                readiness = JOINING;
             }
             remainingNanos = known.rule().remainingNanos();
             // Those that wait for this member may well reach a ready member that this one does not.
@@ -201,7 +185,7 @@ final class Search {
             lacksMajority = !known.has(Kind.READY) && known.rule().lacksMajority() && !listsMostSeeds();
             report(readiness.obstacle(), known.rule().decide());
             act(known);
-            onStep.accept(known, readiness);
+            arrival.onStep(known, readiness);
         }
         if (!lifecycle.isSearching()) {
             over = true;
@@ -219,7 +203,8 @@ final class Search {
         seeds.addAll(rounds.unmetPods());
         seeds.addAll(refusedCalls.signs(lineage, rounds.hasSeeds()));
         // Single joins may follow each other without end, as through a snapshot's members, so a wait bounds them.
-        boolean asking = rule.minimumWait() == Wait.OVER ? rounds.inFirstRound() : joins.underWay();
+        boolean hasWaited = !rule.waits().minimum().isZero() && rule.minimumNanos() <= 0;
+        boolean asking = hasWaited ? rounds.inFirstRound() : joins.underWay();
         Fetch merged = merge.slowest(survey.sources());
         return new Evidence(
                 rule,
@@ -250,7 +235,7 @@ final class Search {
         withBrokenAt = seeds.isMajorityWithBroken() && deadEnds.isEmpty() ? withBrokenSince : null;
         return new BootstrapRule(
                 lifecycle.bootstrap(),
-                waits.get(),
+                arrival.waits,
                 origin,
                 seeds,
                 deadEnds,
@@ -258,7 +243,7 @@ final class Search {
                 counted.stream().map(seed -> seed.result().seed()).anyMatch(rounds::listsNobodyAsReady),
                 loop.snapshot().live() <= 1,
                 rounds.inFirstRound(),
-                now - firstBegan,
+                now - arrival.firstSearchAt,
                 rounds.nanosWithSeeds(),
                 now - since,
                 now - withBrokenSince);
@@ -281,7 +266,8 @@ final class Search {
             case WAIT -> {
                 idleSince = loop.nanoTime();
                 // After a long wait, latecomers must not all merge at once, and a new seed must get to ask its own.
-                if (readiness.obstacle() != null || blocked || (known.asking() && known.ownWait() == Wait.NONE)) {
+                boolean asks = known.asking() && known.rule().waits().minimum().isZero();
+                if (readiness.obstacle() != null || blocked || asks) {
                     askingAt = idleSince;
                 }
                 // With a ready member found, only the name check is left.
@@ -333,7 +319,7 @@ final class Search {
         if (obstacle != null && (obstacle.cause() != Obstacle.Cause.NO_ANSWER || age >= SLOW_NANOS)) {
             raise(obstacle.reason(), obstacle.remedy());
         } else if (readiness.step() == Step.WAIT && !rule.remedy().isEmpty() && age >= WARN_NANOS) {
-            raise(NodeLifecycle.SEARCHES + rule.textWithHosts(), rule.remedy());
+            raise(NodeLifecycle.SEARCHES + rule.text() + rule.hosts(), rule.remedy());
         } else {
             loop.conditions().clear(ConditionKind.JOIN_REFUSED);
         }

@@ -1,5 +1,7 @@
 package dev.hearsay.node.arrival;
 
+import static dev.hearsay.node.runtime.SeedAnswer.PORT_CLOSED;
+
 import dev.hearsay.node.join.SeedOutcome;
 import dev.hearsay.node.runtime.SeedAnswer;
 import java.util.ArrayList;
@@ -54,15 +56,14 @@ record SeedCount(
                     .filter(each -> seen.add(each.key()))
                     .toList();
             hasSelf |= SeedOutcome.has(fresh, SeedAnswer.SELF);
-            hosts += countHosts(fresh);
-            answered +=
-                    countHosts(fresh.stream().filter(SeedOutcome::hasAnswered).toList());
-            known += countHosts(fresh.stream()
-                    .filter(each -> each.hasAnswered()
-                            || (each.kind() == SeedAnswer.PORT_CLOSED
-                                    && refusalsCount.test(each.result().seed())))
-                    .toList());
-            silent.addAll(silentAddresses(fresh));
+            boolean closedCounts = refusalsCount.test(seed.getFirst().result().seed());
+            hosts += countHosts(fresh, _ -> true);
+            answered += countHosts(fresh, SeedOutcome::hasAnswered);
+            known += countHosts(fresh, each -> each.hasAnswered() || (closedCounts && each.kind() == PORT_CLOSED));
+            // A family of addresses may be silent as a whole, if the other family accounts for every host.
+            if (countHosts(fresh, each -> !isSilent(each)) < countHosts(fresh, _ -> true)) {
+                fresh.stream().filter(SeedCount::isSilent).forEach(each -> silent.add(each.key()));
+            }
         }
         return new SeedCount(
                 answered,
@@ -109,18 +110,9 @@ record SeedCount(
                 .toList();
     }
 
-    /** A family of addresses may be silent as a whole, if the other family accounts for every host. */
-    private static List<String> silentAddresses(List<SeedOutcome> seed) {
-        return countHosts(seed.stream().filter(each -> !isSilent(each)).toList()) == countHosts(seed)
-                ? List.of()
-                : seed.stream()
-                        .filter(SeedCount::isSilent)
-                        .map(SeedOutcome::key)
-                        .toList();
-    }
-
     /** A dual-stack host has an address in both families, so the larger family of a name counts. */
-    private static int countHosts(List<SeedOutcome> addresses) {
+    private static int countHosts(List<SeedOutcome> seed, Predicate<SeedOutcome> which) {
+        List<SeedOutcome> addresses = seed.stream().filter(which).toList();
         int ipv6 = (int) addresses.stream().filter(SeedCount::isIpv6).count();
         return Math.max(ipv6, addresses.size() - ipv6);
     }
@@ -131,7 +123,7 @@ record SeedCount(
 
     private static boolean isSilent(SeedOutcome seed) {
         return seed.kind().unanswered()
-                && seed.kind() != SeedAnswer.PORT_CLOSED
+                && seed.kind() != PORT_CLOSED
                 && !seed.result().address().isEmpty();
     }
 }

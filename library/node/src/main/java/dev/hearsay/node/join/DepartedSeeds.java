@@ -7,9 +7,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /**
  * Retries a seed quickly after its member has left or failed. A sole seed knows nobody after a restart, and the next
@@ -26,29 +23,22 @@ final class DepartedSeeds {
 
     private final NodeLoop loop;
     private final Prng random;
-    private final BiConsumer<String, Consumer<List<SeedOutcome>>> join;
-    private final BooleanSupplier noSeedRuns;
+    private final RetryJoin search;
 
     /** The seeds whose next attempt is scheduled. An attempt under way does not count, as it may hang until its timeout. */
     private final Set<String> scheduled = new TreeSet<>();
 
-    /** The function joins through one seed, and reports no outcome if that is no seed any more. */
-    DepartedSeeds(
-            NodeLoop loop,
-            Prng random,
-            BiConsumer<String, Consumer<List<SeedOutcome>>> join,
-            BooleanSupplier noSeedRuns) {
-        this.noSeedRuns = noSeedRuns;
+    DepartedSeeds(NodeLoop loop, RetryJoin search) {
         this.loop = loop;
-        this.random = random;
-        this.join = join;
+        this.search = search;
+        this.random = new Prng(Prng.mix(~loop.snapshot().self().name().hashCode()));
     }
 
     /** Begins the retries if the last round has listed the address. */
     void onDeparted(Address address, List<SeedOutcome> lastRound) {
         String text = address.toString();
         boolean wasLastSeed =
-                lastRound.stream().anyMatch(each -> each.result().address().equals(text)) && noSeedRuns.getAsBoolean();
+                lastRound.stream().anyMatch(each -> each.result().address().equals(text)) && search.noSeedRuns();
         for (SeedOutcome outcome : lastRound) {
             if (wasLastSeed || outcome.result().address().equals(text)) {
                 schedule(outcome.result().seed(), text, loop.nanoTime());
@@ -66,7 +56,7 @@ final class DepartedSeeds {
 
     private void retry(String seed, String address, long since) {
         scheduled.remove(seed);
-        join.accept(seed, outcomes -> {
+        search.retry(seed, outcomes -> {
             boolean missing = outcomes.stream()
                     .anyMatch(each -> (each.tried() || each.kind().unanswered())
                             && each.result().address().equals(address));
@@ -74,7 +64,7 @@ final class DepartedSeeds {
                     && outcomes.stream()
                             .allMatch(each ->
                                     each.kind().unanswered() || each.kind().refused());
-            if ((missing && loop.nanoTime() - since < WINDOW_NANOS) || (absent && noSeedRuns.getAsBoolean())) {
+            if ((missing && loop.nanoTime() - since < WINDOW_NANOS) || (absent && search.noSeedRuns())) {
                 schedule(seed, address, since);
             }
         });

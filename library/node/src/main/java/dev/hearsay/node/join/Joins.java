@@ -100,7 +100,7 @@ public final class Joins {
         loop.checkSeeds(seeds, List.of());
         List<Seed> parsed = Seed.parse(seeds, setup.port());
         CompletableFuture<JoinResult> result = promises.make();
-        JoinRun run = new JoinRun(loop, setup, parsed, replay, outcomes -> {
+        JoinRun run = new JoinRun(loop, parsed, call, replay, outcomes -> {
             JoinResult done = SeedOutcome.toResult(outcomes);
             if (lifecycle.isSearching()) {
                 remember(outcomes);
@@ -112,7 +112,6 @@ public final class Joins {
             }
             promises.complete(result, done);
         });
-        run.callAs(call);
         var _ = result.whenComplete((done, failure) -> {
             if (failure != null) {
                 loop.execute(run::abandon);
@@ -124,17 +123,15 @@ public final class Joins {
         if (!lifecycle.isSearching()) {
             loop.command(recent::clear);
         }
-        begin(!former || !lifecycle.hasSearched(), () -> run.start(resolver));
+        begin(!former || !lifecycle.hasSearched(), () -> run.start(setup, resolver));
         return result;
     }
 
     /** On the loop: joins a known member once more during the arrival, and passes on what that member has answered. */
     public void joinThrough(Address member, Consumer<List<SeedOutcome>> then) {
-        new JoinRun(loop, setup, Seed.parse(List.of(member.toString()), setup.port()), true, outcomes -> {
-                    remember(outcomes);
-                    then.accept(outcomes);
-                })
-                .start(resolver);
+        List<Seed> seed = Seed.parse(List.of(member.toString()), setup.port());
+        Consumer<List<SeedOutcome>> remember = this::remember;
+        new JoinRun(loop, seed, Call.SEED, true, remember.andThen(then)).start(setup, resolver);
     }
 
     /** Nothing asks the address of a single join again, so waiting for its answer would be useless. */
@@ -268,9 +265,9 @@ public final class Joins {
         return loop.snapshot().live() <= 1 && (underWay() || search.isAsking());
     }
 
-    /** Returns whether this process has ever listed another member as live. */
-    public boolean hasHadCompany() {
-        return hadCompany;
+    /** Returns whether this process has never been ready, and has never met another member. */
+    public boolean hasMetNobody() {
+        return !lifecycle.hasArrived() && !hadCompany;
     }
 
     /** On the loop: returns whether the member has learned its cluster from none of its seeds. One that is a seed may be the first of its cluster. */
@@ -283,7 +280,7 @@ public final class Joins {
 
     /** Gives the reader, on the loop, the name and all addresses of each answer that lists every running process. */
     public void onCompleteList(BiConsumer<String, List<Address>> reader) {
-        sources.readCompleteLists(reader);
+        sources.listReader = reader;
     }
 
     /** On the loop: the node has stopped. */

@@ -8,7 +8,6 @@ import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.SeedAnswer;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +15,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,29 +35,33 @@ final class ReadyNames {
     private final NodeLoop loop;
     private final NodeLifecycle lifecycle;
     private final Function<Seed, CompletableFuture<List<Address>>> resolver;
-    private final BiConsumer<String, List<Address>> onCompleteList;
+    private final SeedSources sources;
     private final Runnable onAnswer;
 
-    /** The last look-up of each seed's name. */
-    private final Map<String, CompletableFuture<Void>> lookUps = new TreeMap<>();
+    /** By seed. */
+    private final Map<String, Name> names = new TreeMap<>();
 
-    /** The ready pods of each seed, from the end of its first look-up on. */
-    private final Map<String, List<Address>> listed = new TreeMap<>();
+    private static final class Name {
+        CompletableFuture<?> lookUp = CompletableFuture.completedFuture(null);
 
-    /** The seeds whose name had no address at its last look-up, and since when that has been so beside this ready member. */
-    private final Map<String, Long> emptySince = new TreeMap<>();
+        /** The ready pods; null until the first look-up has ended. */
+        @Nullable List<Address> ready;
 
-    /** The seeds whose name's last look-up has failed. A series of failures is logged once. */
-    private final Set<String> failing = new HashSet<>();
+        /** Since when the name has had no address beside this ready member; null if it had one at its last look-up. */
+        @Nullable Long emptySince;
+
+        /** Whether the last look-up has failed. A series of failures is logged once. */
+        boolean failing;
+    }
 
     ReadyNames(
             NodeLoop loop,
             NodeLifecycle lifecycle,
             Function<Seed, CompletableFuture<List<Address>>> resolver,
-            BiConsumer<String, List<Address>> onCompleteList,
+            SeedSources sources,
             Runnable onAnswer) {
         this.onAnswer = onAnswer;
-        this.onCompleteList = onCompleteList;
+        this.sources = sources;
         this.loop = loop;
         this.lifecycle = lifecycle;
         this.resolver = resolver;
@@ -67,41 +69,44 @@ final class ReadyNames {
 
     /** Finds a seed's addresses. Its ready name is looked up beside that, and delays no join. */
     CompletableFuture<List<Address>> resolve(Seed seed) {
-        Seed name = seed.readyName();
-        if (name != null) {
+        Seed readyName = seed.readyName();
+        if (readyName != null) {
+            Name name = names.computeIfAbsent(seed.text(), _ -> new Name());
             CompletableFuture<Void> lookUp = new CompletableFuture<>();
-            lookUps.put(seed.text(), lookUp);
-            var _ = resolver.apply(name)
+            name.lookUp = lookUp;
+            var _ = resolver.apply(readyName)
                     .whenComplete((ready, failure) -> loop.execute(() -> {
-                        onLookUp(name, ready, failure);
+                        onLookUp(readyName, ready, failure);
                         lookUp.complete(null);
                         onAnswer.run();
                     }));
             var _ = resolver.apply(new Seed(seed.text(), seed.host(), seed.port(), true))
-                    .thenAccept(all -> loop.execute(() -> onAllPods(seed.text(), all)));
+                    .thenAccept(all -> loop.execute(() -> onAllPods(name, seed.text(), all)));
         }
         return resolver.apply(seed);
     }
 
     /** Returns whether DNS has answered that none of the seed's members is ready. */
     boolean listsNobody(String seed) {
-        return emptySince.containsKey(seed);
+        Name name = names.get(seed);
+        return name != null && name.emptySince != null;
     }
 
     /** Returns whether the first look-up of a name is still under way. */
     boolean awaitsFirstAnswer() {
-        return !listed.keySet().containsAll(lookUps.keySet());
+        return names.values().stream().anyMatch(name -> name.ready == null);
     }
 
     /** Completes on the loop when the look-ups that are under way have ended, and never fails. */
     CompletableFuture<Void> lookedUp() {
-        return CompletableFuture.allOf(lookUps.values().toArray(CompletableFuture<?>[]::new));
+        return CompletableFuture.allOf(
+                names.values().stream().map(name -> name.lookUp).toArray(CompletableFuture<?>[]::new));
     }
 
     /** Returns the ready pods that are none of these members. A dual-stack pod counts in this member's family only. */
     List<SeedOutcome> unmet(List<Member> met) {
         Set<Address> pods = new LinkedHashSet<>();
-        listed.values().forEach(pods::addAll);
+        names.values().forEach(name -> pods.addAll(name.ready == null ? List.of() : name.ready));
         pods.removeIf(pod -> pod.ipLength() != loop.snapshot().self().address().ipLength());
         for (int i = 0; i < met.size() && !pods.isEmpty(); i++) {
             pods.remove(met.get(i).address());
@@ -113,52 +118,49 @@ final class ReadyNames {
     }
 
     void clear() {
-        lookUps.clear();
-        listed.clear();
-        emptySince.clear();
-        failing.clear();
+        names.clear();
         loop.conditions().clear(ConditionKind.READY_NAME_EMPTY);
     }
 
     /** A failed look-up takes no ready pod back. But some resolvers always fail for an empty name, so a deletion does. */
-    private void onAllPods(String seed, List<Address> all) {
-        if (failing.contains(seed)) {
-            listed.computeIfPresent(
-                    seed, (_, ready) -> ready.stream().filter(all::contains).toList());
+    private void onAllPods(Name name, String seed, List<Address> all) {
+        if (name.failing && name.ready != null) {
+            name.ready = name.ready.stream().filter(all::contains).toList();
         }
-        onCompleteList.accept(seed, all);
+        sources.listReader.accept(seed, all);
     }
 
-    private void onLookUp(Seed name, @Nullable List<Address> ready, @Nullable Throwable failure) {
-        if (!lookUps.containsKey(name.text())) {
+    private void onLookUp(Seed seed, @Nullable List<Address> ready, @Nullable Throwable failure) {
+        Name name = names.get(seed.text());
+        if (name == null) {
             // The seeds have been replaced.
             return;
         }
         long now = loop.nanoTime();
         Throwable cause = failure == null ? null : Promises.cause(failure);
         boolean empty = cause instanceof Seed.Unresolved unresolved && !unresolved.isLookupFailure();
-        listed.putIfAbsent(name.text(), List.of());
-        if (cause == null || empty) {
-            listed.put(name.text(), ready == null ? List.of() : ready);
-            failing.remove(name.text());
-        } else if (failing.add(name.text())) {
+        boolean failed = cause != null && !empty;
+        if (!failed || name.ready == null) {
+            name.ready = ready == null ? List.of() : ready;
+        }
+        if (cause != null && failed && !name.failing) {
             log.warn(
                     "member '{}' cannot tell which pods are ready, so a corrected rollout cannot start beside broken ones: {}. "
                             + "Repair DNS, or write the full name with a final dot after ready= in the seeds",
                     loop.snapshot().self().name(),
                     cause.getMessage());
         }
-        if (!empty) {
-            if (emptySince.remove(name.text()) != null) {
-                loop.conditions().clear(ConditionKind.READY_NAME_EMPTY);
-            }
-        } else if (lifecycle.phase() != Phase.READY) {
-            emptySince.put(name.text(), now);
-        } else if (now - emptySince.computeIfAbsent(name.text(), first -> now) >= SUSPICIOUS_NANOS) {
+        name.failing = failed;
+        long since = lifecycle.phase() == Phase.READY && name.emptySince != null ? name.emptySince : now;
+        if (!empty && name.emptySince != null) {
+            loop.conditions().clear(ConditionKind.READY_NAME_EMPTY);
+        }
+        name.emptySince = empty ? since : null;
+        if (empty && now - since >= SUSPICIOUS_NANOS) {
             loop.conditions()
                     .raise(
                             ConditionKind.READY_NAME_EMPTY,
-                            "the name '" + name.host() + "' lists no ready member, although this member is ready. "
+                            "the name '" + seed.host() + "' lists no ready member, although this member is ready. "
                                     + "A new member behind a firewall that rejects connections could start a second cluster",
                             "create that headless Service, or correct the name after ready= in the seeds");
         }

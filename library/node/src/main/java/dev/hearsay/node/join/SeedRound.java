@@ -3,7 +3,6 @@ package dev.hearsay.node.join;
 import dev.hearsay.node.runtime.SeedAnswer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -12,34 +11,29 @@ import java.util.function.Supplier;
  * delays no other. A source that has never answered appears in the result as a seed that failed. On the loop.
  */
 final class SeedRound {
-    private final BiFunction<List<Seed>, Consumer<List<SeedOutcome>>, JoinRun> startJoin;
+    private final RetryJoin search;
     private final Consumer<List<SeedOutcome>> onDone;
     private final List<JoinRun> joins = new ArrayList<>();
     private final List<Supplier<List<SeedOutcome>>> parts = new ArrayList<>();
     private int pending;
     private boolean abandoned;
-    private int unanswered;
 
-    SeedRound(
-            BiFunction<List<Seed>, Consumer<List<SeedOutcome>>, JoinRun> startJoin,
-            Consumer<List<SeedOutcome>> onDone) {
-        this.startJoin = startJoin;
+    /** How many sources had no answer for this round, not even an earlier one. */
+    int unanswered;
+
+    SeedRound(RetryJoin search, Consumer<List<SeedOutcome>> onDone) {
+        this.search = search;
         this.onDone = onDone;
     }
 
-    void start(List<Seed> fixed, List<SourceCaller> sources) {
+    void start(List<Seed> fixed, List<SeedSources.Caller> sources) {
         pending = 1 + sources.size();
-        JoinRun join = startJoin.apply(fixed, _ -> onPartDone());
+        JoinRun join = search.startJoin(fixed, _ -> onPartDone());
         joins.add(join);
         parts.add(join::outcomes);
-        for (SourceCaller source : sources) {
+        for (SeedSources.Caller source : sources) {
             var _ = source.refresh().thenRun(() -> onAnswer(source));
         }
-    }
-
-    /** Returns how many sources had no answer for this round, not even an earlier one. */
-    int unanswered() {
-        return unanswered;
     }
 
     void abandon() {
@@ -47,18 +41,18 @@ final class SeedRound {
         joins.forEach(JoinRun::abandon);
     }
 
-    private void onAnswer(SourceCaller source) {
+    private void onAnswer(SeedSources.Caller source) {
         if (abandoned) {
             return;
         }
-        List<Seed> answer = source.answer();
+        List<Seed> answer = source.answer;
         if (answer == null) {
             unanswered++;
-            List<SeedOutcome> failure = List.of(SeedOutcome.unresolved(source.name(), source.failure()));
+            List<SeedOutcome> failure = List.of(SeedOutcome.unresolved(source.name, source.failure));
             parts.add(() -> failure);
             onPartDone();
         } else {
-            JoinRun join = startJoin.apply(answer, outcomes -> {
+            JoinRun join = search.startJoin(answer, outcomes -> {
                 source.onTried(outcomes);
                 onPartDone();
             });
@@ -68,10 +62,10 @@ final class SeedRound {
     }
 
     /** A refusal by another cluster's member says nothing about this node's cluster. */
-    private static List<SeedOutcome> withoutStrangers(SourceCaller source, List<SeedOutcome> outcomes) {
+    private static List<SeedOutcome> withoutStrangers(SeedSources.Caller source, List<SeedOutcome> outcomes) {
         return outcomes.stream()
                 .map(each -> each.kind().refused()
-                                && source.source().mayBeForeign(each.result().seed())
+                                && source.source.mayBeForeign(each.result().seed())
                         ? each.withKind(SeedAnswer.ABSENT)
                         : each)
                 .toList();

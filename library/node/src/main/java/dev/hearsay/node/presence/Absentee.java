@@ -12,6 +12,7 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.node.runtime.ApiConversion;
+import dev.hearsay.node.presence.Absence.State;
 import dev.hearsay.wire.binary.BinaryReader;
 import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.List;
@@ -19,41 +20,25 @@ import java.util.List;
 /**
  * A member that misses pings, as an older member describes it to a newcomer. library/wire/design/wire-format.md has the encoding.
  *
+ * @param state never {@link State#SUSPECTED}: a suspect is passed on as failed
  * @param seconds how long the receiver remembers the absentee
  * @param lossSize if the sender has the absentee in doubt, the size of the cluster that its loss began in; otherwise 0
  * @param meta the metadata of an absentee in doubt; otherwise empty
  */
-record Absentee(String name, Address address, Evidence evidence, int seconds, int lossSize, Bytes meta) {
-    /** What shows that the absentee has ended. The codes are on the wire. */
-    enum Evidence {
-        NONE(Integer.MAX_VALUE),
-        /** Its machine has refused a dial after the verdict. */
-        REFUSED(Integer.MAX_VALUE - 1),
-        /** See {@link Absence.State#DROPPED}. */
-        DROPPED(-1);
+record Absentee(String name, Address address, State state, int seconds, int lossSize, Bytes meta) {
+    /** The states' codes on the wire. An unknown code shows no end. */
+    private static final int FAILED = Integer.MAX_VALUE;
 
-        private final int code;
-
-        Evidence(int code) {
-            this.code = code;
-        }
-
-        static Evidence of(int code) {
-            return code == DROPPED.code ? DROPPED : code == REFUSED.code ? REFUSED : NONE;
-        }
-    }
+    private static final int REFUSED = Integer.MAX_VALUE - 1;
+    private static final int DROPPED = -1;
 
     static final RequestType<byte[], byte[]> REQUEST = RequestType.of("hearsay.absentees");
 
     /** The count has one byte. Further absentees are left out, because one is enough to report a loss. */
     static final int MAX_COUNT = 255;
 
-    Absentee(String name, Address address, Evidence evidence, int seconds) {
-        this(name, address, evidence, seconds, 0, Bytes.EMPTY);
-    }
-
-    boolean dropped() {
-        return evidence == Evidence.DROPPED;
+    Absentee(String name, Address address, State state, int seconds) {
+        this(name, address, state, seconds, 0, Bytes.EMPTY);
     }
 
     ClusterMember toMember() {
@@ -75,7 +60,7 @@ record Absentee(String name, Address address, Evidence evidence, int seconds, in
         out.text(name)
                 .bytes(U8, address.ip())
                 .u16(address.port())
-                .i32(evidence.code)
+                .i32(state == State.DROPPED ? DROPPED : state == State.REFUSED ? REFUSED : FAILED)
                 .i32(seconds);
     }
 
@@ -83,13 +68,17 @@ record Absentee(String name, Address address, Evidence evidence, int seconds, in
     static List<Absentee> decode(byte[] bytes) {
         BinaryReader in = new BinaryReader("the list of absentees", bytes);
         List<Absentee> all = in.list(
-                U8, () -> new Absentee(in.text(), Address.of(in.bytes(U8), in.u16()), Evidence.of(in.i32()), in.i32()));
+                U8, () -> new Absentee(in.text(), Address.of(in.bytes(U8), in.u16()), stateOf(in.i32()), in.i32()));
         return in.hasMore() && in.u8() == all.size()
                 ? all.stream().map(each -> each.readDoubt(in)).toList()
                 : all;
     }
 
+    private static State stateOf(int code) {
+        return code == DROPPED ? State.DROPPED : code == REFUSED ? State.REFUSED : State.FAILED;
+    }
+
     private Absentee readDoubt(BinaryReader in) {
-        return new Absentee(name, address, evidence, seconds, in.i32(), Bytes.adopt(in.bytes(U16)));
+        return new Absentee(name, address, state, seconds, in.i32(), Bytes.adopt(in.bytes(U16)));
     }
 }

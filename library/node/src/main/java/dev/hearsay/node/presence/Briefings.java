@@ -23,7 +23,6 @@ final class Briefings {
 
     private final FeatureContext context;
     private final Absentees absentees;
-    private final Restarts restarts;
 
     /** The live members that this member has had to tell. */
     private final Set<String> told = new TreeSet<>();
@@ -31,27 +30,28 @@ final class Briefings {
     /** Those of them that were told during a loss, which may come into doubt only later. */
     private final Set<String> toldEarly = new TreeSet<>();
 
-    Briefings(FeatureContext context, Absentees absentees, Restarts restarts) {
-        this.restarts = restarts;
+    Briefings(FeatureContext context, Absentees absentees) {
         this.context = context;
         this.absentees = absentees;
     }
 
-    void onEvent(Event.MemberEvent event, boolean restarted, boolean duringLoss) {
+    /** Returns whether this member looks after that one, and so has to hear of its restarts. */
+    boolean onEvent(Event.MemberEvent event, boolean restarted, boolean duringLoss) {
         Member member = event.member();
         int fanout = context.loop().snapshot().live() > Gossip.MAIL ? LARGE_FANOUT : FANOUT;
         if (!member.state().live() || event instanceof Event.MemberReaped) {
             told.remove(member.name());
             toldEarly.remove(member.name());
         } else if (!member.name().equals(context.name()) && isChosenFor(member, fanout)) {
-            restarts.watch(member);
             if ((told.add(member.name()) || restarted) && stays(member)) {
                 tellLater(List.of(member.name()));
                 if (duringLoss) {
                     toldEarly.add(member.name());
                 }
             }
+            return true;
         }
+        return false;
     }
 
     void onPossibleSplit() {
@@ -91,7 +91,7 @@ final class Briefings {
     /** Returns the absentees with those that have ended last, because a long list is cut at its end. */
     List<Absentee> content() {
         return absentees.all().stream()
-                .sorted(Comparator.comparing(Absentee::evidence))
+                .sorted(Comparator.comparing(Absentee::state))
                 .toList();
     }
 
@@ -100,7 +100,6 @@ final class Briefings {
         Trailer trailer = Trailer.decode(member.meta());
         return member.claimed() == MemberState.ALIVE
                 && !member.leaving()
-                && !member.name().equals(context.name())
                 && trailer.restartSeconds() == 0
                 && trailer.capabilities().contains(Capability.STATE);
     }

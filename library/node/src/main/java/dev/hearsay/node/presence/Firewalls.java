@@ -45,7 +45,7 @@ final class Firewalls {
     private final FeatureContext context;
     private final NodeLoop loop;
     private final Absences absences;
-    private final Runnable onCleared;
+    private final NodePresence presence;
 
     /** Bounded by the member list, like the bursts. */
     private final Map<String, Witness> witnesses = new TreeMap<>();
@@ -53,12 +53,11 @@ final class Firewalls {
     /** How many dials of each member's one burst were refused in time. */
     private final Map<String, Integer> bursts = new TreeMap<>();
 
-    /** @param onCleared runs when refusals that have not counted may count */
-    Firewalls(FeatureContext context, Absences absences, Runnable onCleared) {
+    Firewalls(FeatureContext context, Absences absences, NodePresence presence) {
         this.context = context;
         this.loop = context.loop();
         this.absences = absences;
-        this.onCleared = onCleared;
+        this.presence = presence;
     }
 
     /** A member misses pings. Returns whether it has become a witness, which needs a dial. Not within a turn. */
@@ -71,7 +70,7 @@ final class Firewalls {
         loop.schedule(
                 () -> {
                     if (!isGuarded(name) && witnesses.remove(name, witness)) {
-                        onCleared.run();
+                        presence.dialRefusingAgain();
                     }
                 },
                 CLOSE_NANOS);
@@ -88,7 +87,7 @@ final class Firewalls {
     void forget(String name) {
         bursts.remove(name);
         if (witnesses.remove(name) != null) {
-            loop.command(onCleared);
+            loop.command(presence::dialRefusingAgain);
         }
     }
 
@@ -115,11 +114,10 @@ final class Firewalls {
     }
 
     private void onBurstRefused(String name, long began) {
-        if (loop.nanoTime() - began < BURST_NANOS) {
-            bursts.computeIfPresent(name, (key, refused) -> refused + 1);
-            if (bursts.getOrDefault(name, 0) == BURST) {
-                onCleared.run();
-            }
+        if (loop.nanoTime() - began < BURST_NANOS
+                && bursts.containsKey(name)
+                && bursts.merge(name, 1, Integer::sum) == BURST) {
+            presence.dialRefusingAgain();
         }
     }
 }

@@ -11,11 +11,11 @@ import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.join.Joins;
+import dev.hearsay.node.presence.Absence.State;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,31 +35,26 @@ public final class NodePresence implements Feature, UnlistedMembers {
     private static final class Dials {
         long lastAt;
         boolean refused;
-
-        /** Whether a refusal came after the verdict, and cannot have been a firewall's. */
-        boolean ended;
     }
 
     private final FeatureContext context;
     private final NodeLoop loop;
     private final Absences absences;
     private final Absentees absentees;
-    private final CompleteLists lists;
-
-    /** Null until a member misses pings. */
-    private @Nullable Firewalls firewalls;
-
+    private final Firewalls firewalls;
     private final Briefings briefings;
     private final SplitWatch doubts;
     private final Map<String, Dials> dials = new TreeMap<>();
-    private final Restarts restarts = new Restarts();
-    private final List<Consumer<String>> refusalSubscribers = new CopyOnWriteArrayList<>();
+
+    /** The processes whose restart matters. One that is too quick for a verdict only updates the member. */
+    private final Map<String, Member> watched = new TreeMap<>();
+
     private final List<Consumer<String>> endSubscribers = new CopyOnWriteArrayList<>();
     private final List<Consumer<String>> restartSubscribers = new CopyOnWriteArrayList<>();
     private final List<Runnable> doubtSubscribers = new CopyOnWriteArrayList<>();
-    private boolean stopping;
-    private volatile long missingCount;
-    private volatile Map<String, Long> unlistedSince = Collections.emptyMap();
+
+    /** Hears of each refused dial during this member's stop; null before that. */
+    private @Nullable Consumer<String> stop;
 
     /** Starts nothing. Any thread. */
     public NodePresence(FeatureContext context, Joins joins) {
@@ -68,16 +63,15 @@ public final class NodePresence implements Feature, UnlistedMembers {
         long margin = MARGIN_PERIODS * context.setup().config().protocolPeriodNanos();
         this.absences = new Absences(margin);
         this.absentees = new Absentees(context, absences, margin);
-        this.lists = new CompleteLists(absences);
-        this.briefings = new Briefings(context, absentees, restarts);
+        this.firewalls = new Firewalls(context, absences, this);
+        this.briefings = new Briefings(context, absentees);
         this.doubts = new SplitWatch(loop, absences, absentees, margin, this);
         joins.onCompleteList(this::onList);
     }
 
     /** Returns a member's state. */
     public Presence of(String name) {
-        Dials known = dials.get(name);
-        boolean refused = stopping ? known != null && known.ended : absentees.hasRefused(name);
+        boolean refused = absences.is(name, State.REFUSED) && (stop == null || refuses(name));
         return refused || isDropped(name) ? Presence.ENDED : listed(name);
     }
 
@@ -96,14 +90,18 @@ public final class NodePresence implements Feature, UnlistedMembers {
     /** Returns whether a member has failed, and a complete list no longer has it or another member has its address. */
     public boolean isDropped(String name) {
         Member member = loop.member(name);
-        return absences.is(name, Absence.State.DROPPED)
+        return absences.is(name, State.DROPPED)
                 && (member == null || !member.claimed().live());
     }
 
     /** Returns whether another process has the name of this one. */
     public boolean hasRestarted(Member former) {
         Member listed = loop.member(former.name());
-        return listed != null && Restarts.isBetween(former, listed);
+        return listed != null && isOtherProcess(former, listed);
+    }
+
+    private static boolean isOtherProcess(Member former, Member later) {
+        return !ApiConversion.process(later).isSame(ApiConversion.process(former));
     }
 
     /** Returns the members, listed or not, that share state, miss pings, and have not ended. */
@@ -122,29 +120,24 @@ public final class NodePresence implements Feature, UnlistedMembers {
     /** Any thread. */
     @Override
     public List<String> names() {
-        long remembered = context.setup().config().reapFailedAfterNanos();
-        return unlistedSince.keySet().stream()
-                .filter(name -> !absentees.hasRefused(name) && silenceOf(name).toNanos() < remembered)
-                .toList();
+        return absences.names(
+                each -> each.told != null && each.state == State.FAILED && each.forgetAt - loop.nanoTime() > 0);
     }
 
-    /** Any thread. */
+    /** Older members remember a silent one for {@code reapFailedAfter}. Any thread. */
     @Override
     public Duration silenceOf(String member) {
-        Long since = unlistedSince.get(member);
-        return since == null ? Duration.ZERO : Duration.ofNanos(Math.max(0, loop.nanoTime() - since));
+        Absence absence = absences.get(member);
+        if (absence == null || absence.told == null || !absence.isMissing()) {
+            return Duration.ZERO;
+        }
+        long since = absence.forgetAt - context.setup().config().reapFailedAfterNanos();
+        return Duration.ofNanos(Math.max(0, loop.nanoTime() - since));
     }
 
     /** Returns whether a member that shares state misses pings, even one that is unlisted or refuses connections. */
     public boolean missesAnyone() {
         return absentees.any();
-    }
-
-    /** Returns the listed members that have failed, and are not dropped. */
-    private List<String> missing() {
-        return absences.in(Absence.State.FAILED).stream()
-                .filter(name -> loop.member(name) != null)
-                .toList();
     }
 
     /** Returns what this member cannot tell at present. Any thread. */
@@ -163,7 +156,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
      */
     public void dial(String name, long pauseNanos) {
         Member member = loop.member(name);
-        Absentee told = absentees.unlisted(name);
+        Absentee told = absences.told(name);
         Address address = member != null ? member.address() : told != null ? told.address() : null;
         Dials earlier = dials.get(name);
         if (address == null || (earlier != null && loop.nanoTime() - earlier.lastAt < pauseNanos)) {
@@ -186,14 +179,16 @@ public final class NodePresence implements Feature, UnlistedMembers {
             // This process would accept the connection, so the other one no longer listens.
             loop.execute(refused);
         } else {
-            context.links().probe(name, address, () -> forgetFirewall(name), refused);
+            context.links().probe(name, address, () -> firewalls.forget(name), refused);
         }
     }
 
     /** Returns the member that is listed as alive at the address of a failed one, or null. It may be this one. */
     private @Nullable Member successorOf(String name, Address address) {
         Member failed = loop.member(name);
-        if (!absences.is(name, Absence.State.FAILED)
+        Absence absence = absences.get(name);
+        if (absence == null
+                || !absence.isMissing()
                 || (failed != null && failed.claimed().live())) {
             return null;
         }
@@ -215,7 +210,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
                     && dials.get(name) == current
                     && present != null
                     && present.name().equals(successor.name())) {
-                absences.drop(name, loop.nanoTime());
+                absences.drop(name);
                 onDropped(List.of(name));
             }
         });
@@ -225,21 +220,17 @@ public final class NodePresence implements Feature, UnlistedMembers {
         Member member = loop.member(name);
         current.refused = true;
         boolean live = member != null && member.claimed().live();
-        current.ended = !(firewalls != null && firewalls.mayHaveRefused(name, address)) && !live;
-        absentees.setRefused(name, current.ended);
+        boolean ended = !firewalls.mayHaveRefused(name, address) && !live;
+        absences.setRefused(name, ended);
         if (live) {
             loop.turn((node, now, out) -> node.probe(name, now, out));
-        } else if (current.ended) {
+        } else if (ended) {
             doubts.review();
         }
-        refusalSubscribers.forEach(subscriber -> subscriber.accept(name));
-        tellEnded(name);
-    }
-
-    private void forgetFirewall(String name) {
-        if (firewalls != null) {
-            firewalls.forget(name);
+        if (stop != null) {
+            stop.accept(name);
         }
+        tellEnded(name);
     }
 
     /**
@@ -251,7 +242,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
                 .filter(each -> !each.refused && loop.nanoTime() - each.lastAt < patienceNanos)
                 .count();
         possibleSplit().members().stream()
-                .filter(name -> !stopping && !dials.containsKey(name) && hasFailedWithState(name))
+                .filter(name -> stop == null && !dials.containsKey(name) && hasFailedWithState(name))
                 .limit(Math.max(0, Briefings.FANOUT - open))
                 .toList()
                 .forEach(name -> dial(name, 0));
@@ -267,7 +258,8 @@ public final class NodePresence implements Feature, UnlistedMembers {
         return member != null && member.claimed() == MemberState.DEAD && Absentees.isAbsent(member);
     }
 
-    private void dialRefusingAgain() {
+    /** Refusals that have not counted may count now. */
+    void dialRefusingAgain() {
         dials.keySet().stream()
                 .filter(name -> refuses(name) && of(name) != Presence.ENDED)
                 .toList()
@@ -276,7 +268,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
 
     private void onList(String list, List<Address> answer) {
         absentees.forgetOutdated();
-        List<String> dropped = lists.onAnswer(
+        List<String> dropped = absences.onList(
                 list, answer, loop.snapshot().self(), loop.snapshot().members(), loop.nanoTime());
         if (!dropped.isEmpty()) {
             onDropped(dropped);
@@ -284,8 +276,6 @@ public final class NodePresence implements Feature, UnlistedMembers {
     }
 
     private void onDropped(List<String> names) {
-        missingCount = missing().size();
-        unlistedSince = absentees.unlistedSince();
         doubts.review();
         briefings.onDropped();
         names.forEach(this::tellEnded);
@@ -295,11 +285,6 @@ public final class NodePresence implements Feature, UnlistedMembers {
         if (of(name) == Presence.ENDED) {
             endSubscribers.forEach(subscriber -> subscriber.accept(name));
         }
-    }
-
-    /** Tells the subscriber the name after each refused dial. That is no evidence of an end. Any thread may subscribe. */
-    public void onRefusal(Consumer<String> subscriber) {
-        refusalSubscribers.add(subscriber);
     }
 
     /**
@@ -322,13 +307,17 @@ public final class NodePresence implements Feature, UnlistedMembers {
     public void watch(String name) {
         Member member = loop.member(name);
         if (member != null) {
-            restarts.watch(member);
+            watched.putIfAbsent(name, member);
         }
     }
 
-    /** Prepares this member's stop. Ignores earlier refusals: a process may since have started there, beyond a split. */
-    public void beginStop() {
-        stopping = true;
+    /**
+     * Prepares this member's stop. Ignores earlier refusals: a process may since have started there, beyond a split.
+     *
+     * @param onRefusal gets the name after each refused dial. That is no evidence of an end
+     */
+    public void beginStop(Consumer<String> onRefusal) {
+        stop = onRefusal;
         dials.clear();
     }
 
@@ -351,9 +340,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
             told.stream()
                     .filter(each -> successorOf(each.name(), each.address()) != null)
                     .forEach(each -> dial(each.name(), 0));
-            missingCount = missing().size();
             doubts.review();
-            unlistedSince = absentees.unlistedSince();
         });
         return CompletableFuture.completedFuture(new byte[0]);
     }
@@ -366,7 +353,6 @@ public final class NodePresence implements Feature, UnlistedMembers {
                 case Event.ReachChanged reach -> doubts.onReach(reach.reach() == Reach.ALONE);
                 case Event.MemberEvent change -> {
                     changes.add(change);
-                    absentees.onListed(change.member().name());
                     reviewDials(change);
                 }
                 default -> {}
@@ -374,25 +360,9 @@ public final class NodePresence implements Feature, UnlistedMembers {
         }
         if (!changes.isEmpty()) {
             absences.onEvents(changes, loop.snapshot().live(), loop.nanoTime());
-            missingCount = missing().size();
-            unlistedSince = absentees.unlistedSince();
-            if (missingCount > 0 && loop.snapshot().live() <= Briefings.FANOUT) {
-                // The earlier verdicts of a large loss have left the dials to members that have failed since.
-                loop.command(() -> missing().stream()
-                        .filter(name -> !dials.containsKey(name))
-                        .forEach(this::dialIfSilent));
-            }
             boolean duringLoss = absences.openLoss(loop.nanoTime()) != null;
             for (Event.MemberEvent change : changes) {
-                boolean restarted = restarts.onEvent(change);
-                briefings.onEvent(change, restarted, duringLoss);
-                if (change instanceof Event.MemberJoined && briefings.isChosenFor(change.member(), Briefings.FANOUT)) {
-                    absences.failedAt(change.member().address()).forEach(name -> loop.command(() -> dial(name, 0)));
-                }
-                if (restarted) {
-                    restartSubscribers.forEach(
-                            subscriber -> subscriber.accept(change.member().name()));
-                }
+                onChange(change, duringLoss);
             }
         }
         if (!changes.isEmpty() || events.stream().anyMatch(Event.ReachChanged.class::isInstance)) {
@@ -400,14 +370,32 @@ public final class NodePresence implements Feature, UnlistedMembers {
         }
     }
 
+    private void onChange(Event.MemberEvent change, boolean duringLoss) {
+        Member member = change.member();
+        Member former = change instanceof Event.MemberReaped
+                ? watched.remove(member.name())
+                : watched.replace(member.name(), member);
+        boolean restarted = former != null && isOtherProcess(former, member);
+        if (briefings.onEvent(change, restarted, duringLoss)) {
+            watched.putIfAbsent(member.name(), member);
+        }
+        if (change instanceof Event.MemberJoined && briefings.isChosenFor(member, Briefings.FANOUT)) {
+            for (String name : absences.failedAt(member.address())) {
+                loop.command(() -> dial(name, 0));
+            }
+        }
+        if (restarted) {
+            restartSubscribers.forEach(subscriber -> subscriber.accept(member.name()));
+        }
+    }
+
     private void reviewDials(Event.MemberEvent change) {
         String name = change.member().name();
         if (change instanceof Event.MemberReaped || change.member().claimed() == MemberState.ALIVE) {
             dials.remove(name);
-            absentees.setRefused(name, false);
-            forgetFirewall(name);
+            firewalls.forget(name);
         } else if (change.member().claimed() == MemberState.LEFT) {
-            forgetFirewall(name);
+            firewalls.forget(name);
         } else {
             loop.command(() -> dialIfSilent(name));
         }
@@ -417,9 +405,6 @@ public final class NodePresence implements Feature, UnlistedMembers {
         Member member = loop.member(name);
         boolean silent =
                 member != null && (member.claimed() == MemberState.SUSPECT || member.claimed() == MemberState.DEAD);
-        if (firewalls == null) {
-            firewalls = new Firewalls(context, absences, this::dialRefusingAgain);
-        }
         // Nobody may need the evidence before the address has vanished with its pod.
         boolean collects =
                 member != null && hasFailedWithState(name) && briefings.isChosenFor(member, Briefings.FANOUT);
@@ -430,6 +415,7 @@ public final class NodePresence implements Feature, UnlistedMembers {
 
     @Override
     public void addFigures(Map<String, Object> figures) {
-        figures.put("hearsay.members_missing", missingCount);
+        List<String> missing = absences.names(each -> each.told == null && each.isMissing());
+        figures.put("hearsay.members_missing", (long) missing.size());
     }
 }

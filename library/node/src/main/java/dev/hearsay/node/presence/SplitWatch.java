@@ -40,19 +40,19 @@ final class SplitWatch {
 
     void review() {
         Map<String, Integer> doubted = absences.inDoubt(nobodyAnswers, loop.nanoTime());
-        List<String> suspects = absences.in(Absence.State.SUSPECTED);
+        List<String> suspects = absences.names(each -> each.state == Absence.State.SUSPECTED);
         suspects.forEach(doubted::remove);
-        doubted.keySet().removeIf(this::hasEnded);
+        doubted.keySet().removeIf(absences::hasEnded);
         if (doubted.isEmpty() && !holds) {
             return;
         }
         holds = !doubted.isEmpty();
         TreePSet<String> members = present.members()
-                .minusAll(present.members().stream().filter(this::hasEnded).toList())
+                .minusAll(present.members().stream().filter(absences::hasEnded).toList())
                 .plusAll(doubted.keySet());
         TreePMap<String, ClusterMember> unlisted = TreePMap.empty();
         for (String name : members) {
-            Absentee told = absentees.unlisted(name);
+            Absentee told = absences.told(name);
             unlisted = told == null ? unlisted : unlisted.plus(name, told.toMember());
         }
         boolean alone =
@@ -78,10 +78,6 @@ final class SplitWatch {
         } else {
             loop.conditions().clear(ConditionKind.SPLIT_SUSPECTED);
         }
-    }
-
-    private boolean hasEnded(String name) {
-        return absentees.hasRefused(name) || absences.is(name, Absence.State.DROPPED);
     }
 
     private void onMargin() {

@@ -113,7 +113,7 @@ public final class Losses implements Feature {
 
     private void logWhyNotLast() {
         List<String> members = context.feature(NodePresence.class).absentees();
-        String seeds = context.feature(NodeArrival.class).unjoined();
+        String seeds = context.feature(NodeArrival.class).joins().rounds().unjoined();
         if (!members.isEmpty()) {
             log.info(
                     "member '{}' does not count as the last member, because {} may still run. Before you stop a whole cluster, {}",

@@ -15,11 +15,9 @@ import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.feature.Loss;
 import dev.hearsay.node.feature.Stage;
-import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.wire.Trailer;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -63,12 +61,8 @@ public final class NodeShutdown implements GracefulLeave, LeaveBudget, Feature {
         this.work = context.callbacks().work();
         this.onLeave = onLeave;
         this.servers = new Servers(context);
-        this.sequence = new Sequence(loop, intent, this::beginStage);
-        this.stages = new Stages(context, features, intent, sequence, servers);
-    }
-
-    private List<Step> beginStage(Stage stage) {
-        return stages.begin(stage);
+        this.stages = new Stages(context, features, intent, servers);
+        this.sequence = stages.sequence;
     }
 
     // ---- the ways to stop

@@ -14,6 +14,9 @@ import dev.hearsay.node.feature.Step;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.wire.Trailer;
 import java.util.List;
+import java.util.Locale;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -33,6 +36,9 @@ final class Stages {
     /** How long a leave without a timeout waits for a job that may hold a lock. Kubernetes and Spring allow as much. */
     private static final long LOCKED_JOB_NANOS = 30_000_000_000L;
 
+    /** How long work may take that perhaps waits for the leave, or for a thread that never comes. A guess. */
+    private static final long STALLED_NANOS = 1_000_000_000;
+
     /** @param second the stage's deadline in a shutdown of 25 s without a drain period. The {@link Plan} scales it */
     private record Row(int second, Function<Stages, List<Step>> action) {}
 
@@ -42,12 +48,12 @@ final class Stages {
             case DRAIN -> new Row(Plan.NO_DEADLINE, Stages::drain);
             case STOP_SERVERS -> new Row(10, Stages::stopServers);
             case FINISH_WORK -> new Row(10, Stages::finishWork);
-            case MOVE_PARTITIONS -> new Row(20, Stages::movePartitions);
+            case MOVE_PARTITIONS -> new Row(20, stages -> stages.beginFeatures(stage));
             case FINISH_LISTENERS -> new Row(21, Stages::finishListeners);
             case AWAIT_FRAMEWORK -> new Row(22, Stages::awaitFramework);
             case LAST_WRITES -> new Row(22, Stages::writeLast);
             case HAND_OFF -> new Row(24, Stages::handOff);
-            case LATE_MOVE -> new Row(24, Stages::moveLate);
+            case LATE_MOVE -> new Row(24, stages -> stages.beginFeatures(stage));
             case REPORT -> new Row(24, Stages::report);
             case GOODBYE -> new Row(25, Stages::awaitGoodbye);
             case GONE -> new Row(25, Stages::depart);
@@ -58,23 +64,18 @@ final class Stages {
     private final FeatureContext context;
     private final Supplier<Stream<HandsOver>> features;
     private final Intent intent;
-    private final Sequence sequence;
+    final Sequence sequence;
     private final Timeline timeline;
     private final Servers servers;
     private final RunningWork work;
     private @Nullable StateHandoffStep handoff;
     private long workClosedAt;
 
-    Stages(
-            FeatureContext context,
-            Supplier<Stream<HandsOver>> features,
-            Intent intent,
-            Sequence sequence,
-            Servers servers) {
+    Stages(FeatureContext context, Supplier<Stream<HandsOver>> features, Intent intent, Servers servers) {
         this.context = context;
         this.features = features;
         this.intent = intent;
-        this.sequence = sequence;
+        this.sequence = new Sequence(context.loop(), intent, stage -> row(stage).action.apply(this));
         this.timeline = sequence.timeline();
         this.servers = servers;
         this.work = context.callbacks().work();
@@ -82,10 +83,6 @@ final class Stages {
 
     static int secondOf(Stage stage) {
         return row(stage).second();
-    }
-
-    List<Step> begin(Stage stage) {
-        return row(stage).action().apply(this);
     }
 
     /**
@@ -130,17 +127,13 @@ final class Stages {
         workClosedAt = timeline.elapsed();
         work.close();
         List<Step> ofFeatures = beginFeatures(Stage.FINISH_WORK);
-        AwaitedWork awaited = new AwaitedWork(context, timeline, work.snapshot(), () -> intent.workTimeout);
+        AwaitedWork awaited = new AwaitedWork();
         Step finished = Step.until(awaited::poll)
                 .lateIf(this::hasWorkTimeout)
                 .orElse(() -> log.info(
                         "member '{}' still waits for handlers, listeners or jobs, and hands its partitions over meanwhile",
                         context.name()));
         return and(ofFeatures, List.of(finished));
-    }
-
-    private List<Step> movePartitions() {
-        return beginFeatures(Stage.MOVE_PARTITIONS);
     }
 
     /** Follows the move, because a partition's holder needs topics to the end. */
@@ -180,10 +173,6 @@ final class Stages {
         return List.of(handoff.begin());
     }
 
-    private List<Step> moveLate() {
-        return beginFeatures(Stage.LATE_MOVE);
-    }
-
     private List<Step> report() {
         Succession outcome = Succession.atEnd(requireNonNull(handoff).evidence());
         context.feature(Losses.class).conclude(outcome, sequence::lost);
@@ -218,11 +207,43 @@ final class Stages {
     /** Waits for what runs at this moment, including the member's own requests. */
     private List<Step> awaitAllWork() {
         context.promises().trackRequests(work);
-        RunningWork.Snapshot running = work.snapshot();
-        AwaitedWork all = new AwaitedWork(context, timeline, running, () -> intent.workTimeout);
+        AwaitedWork all = new AwaitedWork();
         return List.of(Step.until(all::poll)
-                .lateIf(() -> hasWorkTimeout() || awaitsLockedJob(running))
+                .lateIf(() -> hasWorkTimeout() || awaitsLockedJob(all.running))
                 .orElse(all::abandon));
+    }
+
+    /** The wait for the work that runs at this moment. */
+    private final class AwaitedWork {
+        final RunningWork.Snapshot running = work.snapshot();
+        final long began = timeline.elapsed();
+        long activeAt = began;
+
+        /** Returns whether the work has finished. Abandons work that has stalled or used up its own time. */
+        boolean poll() {
+            long now = timeline.elapsed();
+            if (running.isFinished() || !running.isStalled(context.callbacks().isShutdown())) {
+                activeAt = now;
+            }
+            if (now - activeAt >= STALLED_NANOS || now - began >= intent.workTimeout) {
+                abandon();
+            }
+            return running.isFinished();
+        }
+
+        void abandon() {
+            var counts = new TreeMap<RunningWork.Kind, Integer>();
+            running.abandon().forEach(kind -> counts.merge(kind, 1, Integer::sum));
+            StringJoiner text = new StringJoiner(", ");
+            counts.forEach((kind, n) -> text.add(n + " " + kind.name().toLowerCase(Locale.ROOT) + (n == 1 ? "" : "s")));
+            if (!counts.isEmpty()) {
+                log.warn(
+                        "member '{}' has run out of time to leave after {} ms, and abandons {}. Shorten that work, or raise the shutdown timeout",
+                        context.name(),
+                        timeline.elapsed() / 1_000_000,
+                        text);
+            }
+        }
     }
 
     private boolean hasWorkTimeout() {

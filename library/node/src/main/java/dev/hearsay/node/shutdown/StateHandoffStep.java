@@ -48,6 +48,7 @@ final class StateHandoffStep {
     private final Intent intent;
     private final Sequence sequence;
     private final Runnable announceStop;
+    private final NodeArrival arrival;
     private final NodePresence presence;
     private final NodeSharedState state;
     private final StateHandoff core;
@@ -61,6 +62,7 @@ final class StateHandoffStep {
         this.intent = intent;
         this.sequence = sequence;
         this.announceStop = announceStop;
+        this.arrival = context.feature(NodeArrival.class);
         this.presence = context.feature(NodePresence.class);
         this.state = context.feature(NodeSharedState.class);
         this.core = state.handoff();
@@ -70,8 +72,7 @@ final class StateHandoffStep {
     Step begin() {
         context.lifecycle().depart(Phase.HANDING_OFF);
         core.prepare();
-        presence.beginStop();
-        presence.onRefusal(member -> loop.turn((node, now, out) -> core.passOver(member, now, out)));
+        presence.beginStop(member -> loop.turn((node, now, out) -> core.passOver(member, now, out)));
         return Step.until(this::advance)
                 .lateIf(core::isTransferring)
                 .losing(Loss.WRITES, core::unconfirmedWrites)
@@ -127,7 +128,6 @@ final class StateHandoffStep {
     StopEvidence evidence() {
         boolean lostElsewhere = sequence.lost(Loss.PARTITION_STATES) > 0 || sequence.lost(Loss.MESSAGES) > 0;
         Data data = data();
-        NodeArrival arrival = context.feature(NodeArrival.class);
         // The members that a newcomer has met so far may be leaving too.
         boolean joining = data == Data.NONE
                 ? arrival.joins().awaitsFirstReply()
@@ -145,7 +145,7 @@ final class StateHandoffStep {
                         statesOfOthers(),
                         absent,
                         absent && othersHaveEverything(),
-                        arrival.hasMissedCluster() || !arrival.unjoined().isEmpty(),
+                        arrival.hasMissedCluster() || !arrival.joins().rounds().unjoined().isEmpty(),
                         areManyAlive()));
     }
 
@@ -183,7 +183,7 @@ final class StateHandoffStep {
 
     /** Nobody counts on the copies of such a process, and its stop leaves all data where it was before its start. */
     private boolean hasOnlyReadItsFile() {
-        return state.isStored() && context.feature(NodeArrival.class).hasMetNobody() && !core.wasGivenData();
+        return state.isStored() && arrival.joins().hasMetNobody() && !core.wasGivenData();
     }
 
     private Stream<Entry> values() {

@@ -26,7 +26,6 @@ class AbsencesTest {
     private static final Bytes META = Tags.encode(Map.of(), Capability.ours());
 
     private final Absences absences = new Absences(SECONDS.toNanos(10));
-    private final CompleteLists lists = new CompleteLists(absences);
     private final Set<String> live = new TreeSet<>();
     private boolean nobodyAnswers;
     private long now;
@@ -86,21 +85,42 @@ class AbsencesTest {
             abcd     | list oabc; fail abc; list obc; wait 60; list obc | bc      | a        | bc
             """)
     void theRule(String others, String steps, String missing, String dropped, String inDoubt) {
+        run(others, steps);
+        assertEquals(missing, String.join("", absences.names(Absence::isMissing)));
+        assertEquals(dropped, String.join("", absences.names(each -> each.state == State.DROPPED)));
+        assertEquals(
+                inDoubt, String.join("", absences.inDoubt(nobodyAnswers, now).keySet()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # steps                                            | state
+            fail a; refuse a                                   | REFUSED
+            told a 3; refuse a                                 | REFUSED
+            suspect a; firewall a                              | SUSPECTED
+            fail a; refuse a; firewall a                       | FAILED
+            fail a; refuse a; join a; fail a                   | FAILED
+            list oa; fail a; refuse a; list o; wait 60; list o | DROPPED
+            list oa; fail a; list o; wait 60; list o; refuse a | DROPPED
+            """)
+    void refusalCountsOnlyForTheFailureThatItFollows(String steps, State state) {
+        run("ab", steps);
+        assertEquals(state, absences.get("a").state);
+    }
+
+    private void run(String others, String steps) {
         live.addAll(letters(others));
         for (String step : steps.split("; ")) {
             String[] words = step.split(" ", -1);
             switch (words[0]) {
                 case "wait" -> now += SECONDS.toNanos(Integer.parseInt(words[1]));
                 case "alone" -> nobodyAnswers = true;
+                case "refuse", "firewall" -> absences.setRefused(words[1], words[0].equals("refuse"));
                 case "told" -> tell(letters(words[1]), Integer.parseInt(words[2]));
                 case "list", "other" -> answer(words[0], letters(words[1]));
                 default -> letters(words[1]).forEach(name -> apply(words[0], name));
             }
         }
-        assertEquals(missing, String.join("", absences.in(State.FAILED)));
-        assertEquals(dropped, String.join("", absences.in(State.DROPPED)));
-        assertEquals(
-                inDoubt, String.join("", absences.inDoubt(nobodyAnswers, now).keySet()));
     }
 
     private void tell(List<String> names, int size) {
@@ -126,7 +146,7 @@ class AbsencesTest {
                 .map(name -> member(
                         name, absences.is(name, State.SUSPECTED) ? MemberState.SUSPECT : MemberState.ALIVE, META))
                 .toList();
-        lists.onAnswer(
+        absences.onList(
                 list,
                 names.stream().map(AbsencesTest::address).toList(),
                 member("o", MemberState.ALIVE, META),

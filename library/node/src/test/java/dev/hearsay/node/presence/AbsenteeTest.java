@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
-import dev.hearsay.node.presence.Absentee.Evidence;
+import dev.hearsay.node.presence.Absence.State;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AbsenteeTest {
-    private static final Absentee N2 = new Absentee("n2", Address.ipv4(10, 0, 0, 2, 7946), Evidence.NONE, 3600);
+    private static final Absentee N2 = new Absentee("n2", Address.ipv4(10, 0, 0, 2, 7946), State.FAILED, 3600);
     private static final byte[] BYTES = HexFormat.of().parseHex("0100026e32040a0000021f0a7fffffff00000e10");
 
     @Test
@@ -26,15 +26,15 @@ class AbsenteeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"00000003, NONE", "00000000, NONE", "7ffffffe, REFUSED", "ffffffff, DROPPED"})
-    void onlyTheKnownCodesAreEvidence(String code, Evidence evidence) {
+    @CsvSource({"00000003, FAILED", "00000000, FAILED", "7ffffffe, REFUSED", "ffffffff, DROPPED"})
+    void onlyTheKnownCodesAreEvidence(String code, State state) {
         byte[] bytes = HexFormat.of().parseHex("0100026e32040a0000021f0a" + code + "00000e10");
-        assertEquals(List.of(new Absentee("n2", N2.address(), evidence, 3600)), Absentee.decode(bytes));
+        assertEquals(List.of(new Absentee("n2", N2.address(), state, 3600)), Absentee.decode(bytes));
     }
 
     @Test
     void aDoubtFollowsTheList() {
-        List<Absentee> doubted = List.of(new Absentee("n2", N2.address(), Evidence.NONE, 3600, 4, Bytes.of("m")));
+        List<Absentee> doubted = List.of(new Absentee("n2", N2.address(), State.FAILED, 3600, 4, Bytes.of("m")));
         byte[] bytes = Absentee.encode(doubted);
         assertEquals(
                 HexFormat.of().formatHex(BYTES) + "010000000400016d",

@@ -1,11 +1,13 @@
 package dev.hearsay.node.shutdown;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.api.State;
 import dev.hearsay.core.Event;
 import dev.hearsay.seeds.Seeded;
@@ -39,6 +41,10 @@ class StateHandoffTest {
     private static void stop(SimulatedClusters clusters, int node, CompletableFuture<Void> goodbye) {
         clusters.await(goodbye, MINUTE);
         clusters.crash(node);
+    }
+
+    private static ShutdownReport report(SimulatedClusters clusters, int node) {
+        return clusters.cluster(node).gracefulLeave().report().orElseThrow();
     }
 
     private static List<Event> handoffs(SimulatedClusters clusters) {
@@ -116,7 +122,10 @@ class StateHandoffTest {
 
         clusters.await(clusters.cluster(1).leave(), MINUTE);
 
-        assertEquals(List.of(new Event.StateHandedOff(true, 0)), told);
+        assertEquals(1, told.size());
+        assertEquals(7, map(clusters, 0).size());
+        assertEquals(0, report(clusters, 1).unconfirmedWrites());
+        assertFalse(report(clusters, 1).lostData());
     }
 
     @Seeded(20)
@@ -191,7 +200,9 @@ class StateHandoffTest {
 
         clusters.await(clusters.cluster(2).leave(), Duration.ofSeconds(25));
 
-        assertEquals(List.of(new Event.StateHandedOff(false, 7)), told);
+        assertEquals(1, told.size());
+        assertEquals(7, report(clusters, 2).unconfirmedWrites());
+        assertTrue(report(clusters, 2).lostData());
     }
 
     @Seeded(10)

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class AbsenteeFuzz {
     static Stream<byte[]> lists() {
         return Stream.of(Absentee.encode(List.of(
-                new Absentee("n1", Address.ipv4(10, 0, 0, 1, 7946), Absentee.Evidence.NONE, 3600, 4, Bytes.of("meta")),
-                new Absentee("n2", Address.of(new byte[16], 1), Absentee.Evidence.DROPPED, 1))));
+                new Absentee("n1", Address.ipv4(10, 0, 0, 1, 7946), Absence.State.FAILED, 3600, 4, Bytes.of("meta")),
+                new Absentee("n2", Address.of(new byte[16], 1), Absence.State.DROPPED, 1))));
     }
 
     @MethodSource("lists")

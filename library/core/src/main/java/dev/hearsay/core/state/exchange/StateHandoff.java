@@ -97,9 +97,6 @@ public final class StateHandoff {
     /** Whether the successor has everything at the end of the push. */
     private boolean whole;
 
-    /** Whether there was any member to ask. */
-    private boolean asked;
-
     private boolean receipt;
     private boolean given;
 
@@ -171,7 +168,7 @@ public final class StateHandoff {
         // The driver times out a silent stream.
         boolean streaming = step == Step.OFFERING || exchange.streaming();
         if (now - begunAt >= limitNanos || (!streaming && now - progressAt >= PATIENCE_NANOS && !awaitsFirstAnswer())) {
-            end(second, out);
+            end(out);
         } else if (successor != null && !partners.isRunning(successor.name())) {
             compare(now, out);
         } else if (!streaming && now - comparedAt >= answerNanos) {
@@ -212,12 +209,10 @@ public final class StateHandoff {
             return;
         }
         if (next == null) {
-            // Members that all leave together have given each other what they could.
-            end(second || table.size() == 0 || (!unfit.isEmpty() && unreplicated.size() == 0), out);
+            end(out);
             return;
         }
         step = Step.COMPARING;
-        asked = true;
         successor = overStream || next.claimed() == MemberState.SUSPECT ? partners.latestProcess(next, now) : next;
         comparedAt = now;
         // This node ignores the packets of a process that it does not list.
@@ -371,7 +366,7 @@ public final class StateHandoff {
             compare(now, out);
         } else if (second || !hasData()) {
             receipt = true;
-            end(true, out);
+            end(out);
         } else {
             receipt = true;
             second = true;
@@ -400,15 +395,9 @@ public final class StateHandoff {
         progressAt = now;
     }
 
-    private void end(boolean complete, Outbox out) {
+    private void end(Outbox out) {
         step = Step.OVER;
         push.cancel();
-        int writes = 0;
-        for (Entry entry : complete ? List.<Entry>of() : unreplicated.entries()) {
-            // The facts of a node that is alone concern nobody.
-            int kind = entry.id().kind();
-            writes += StateKind.isData(kind) || (asked && kind == StateKind.FACT) ? 1 : 0;
-        }
-        out.emit(new Event.StateHandedOff(complete || (!asked && writes == 0), writes));
+        out.emit(new Event.StateHandedOff());
     }
 }

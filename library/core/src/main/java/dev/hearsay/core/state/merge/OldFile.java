@@ -215,8 +215,6 @@ public final class OldFile implements OwnLineage.State {
             lacking.values().stream()
                     .filter(entry -> doubts(entry) && table.contains(entry.hash()))
                     .forEach(gone::add);
-        }
-        if (lacking != null) {
             lacking = null;
             doubtful.clear();
             downtime = Downtime.NONE;
