@@ -14,7 +14,8 @@ public interface ShutdownReport {
      * Returns whether all other members had stopped or were stopping too, so that no member could take the data. The
      * result is false for a member that has missed its cluster: it never became ready, or its seeds have addresses, none
      * of them its own, and it never met another member. {@link Bootstrap#ALWAYS} turns the second case off.
-     * It is also false if a seed refuses this member, or a {@code ready=} name lists a pod that it has never met.
+     * It is also false if a seed refuses this member, or a {@code ready=} seed lists a pod that it has never met, and
+     * that is ready, or is newer than this member and has neither answered nor refused a connection for a minute.
      * A failed member counts as stopped if its machine refuses connections, or if an authoritative list has dropped it.
      * A restarting member counts as stopped only if this member restarts too, and has no unconfirmed writes.
      */

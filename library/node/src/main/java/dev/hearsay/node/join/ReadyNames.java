@@ -1,5 +1,7 @@
 package dev.hearsay.node.join;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.membership.Member;
@@ -8,7 +10,8 @@ import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.SeedAnswer;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,6 +32,9 @@ import org.slf4j.LoggerFactory;
 final class ReadyNames {
     /** A name that lists nobody for so long beside a ready member is probably wrong. It outlasts an application's start. */
     private static final long SUSPICIOUS_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    /** Outlasts the caches of DNS, which still list a deleted pod. Nothing answers at that pod's address either. */
+    private static final long SILENT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static final Logger log = LoggerFactory.getLogger(ReadyNames.class);
 
@@ -52,6 +58,12 @@ final class ReadyNames {
 
         /** Whether the last look-up has failed. A series of failures is logged once. */
         boolean failing;
+
+        /** The last answer of SEED; null before the first. */
+        @Nullable Set<Address> all;
+
+        /** When each pod appeared that is younger than this member, and has neither answered nor refused a join. */
+        final Map<Address, Long> silentSince = new LinkedHashMap<>();
     }
 
     ReadyNames(
@@ -73,15 +85,15 @@ final class ReadyNames {
         if (readyName != null) {
             Name name = names.computeIfAbsent(seed.text(), _ -> new Name());
             CompletableFuture<Void> lookUp = new CompletableFuture<>();
-            name.lookUp = lookUp;
             var _ = resolver.apply(readyName)
                     .whenComplete((ready, failure) -> loop.execute(() -> {
                         onLookUp(readyName, ready, failure);
                         lookUp.complete(null);
                         onAnswer.run();
                     }));
-            var _ = resolver.apply(new Seed(seed.text(), seed.host(), seed.port(), true))
+            var allPods = resolver.apply(new Seed(seed.text(), seed.host(), seed.port(), true))
                     .thenAccept(all -> loop.execute(() -> onAllPods(name, seed.text(), all)));
+            name.lookUp = CompletableFuture.allOf(lookUp, allPods.exceptionally(_ -> null));
         }
         return resolver.apply(seed);
     }
@@ -97,22 +109,42 @@ final class ReadyNames {
         return names.values().stream().anyMatch(name -> name.ready == null);
     }
 
-    /** Completes on the loop when the look-ups that are under way have ended, and never fails. */
+    /** Completes when the look-ups that are under way have ended, and never fails. */
     CompletableFuture<Void> lookedUp() {
         return CompletableFuture.allOf(
                 names.values().stream().map(name -> name.lookUp).toArray(CompletableFuture<?>[]::new));
     }
 
-    /** Returns the ready pods that are none of these members. A dual-stack pod counts in this member's family only. */
-    List<SeedOutcome> unmet(List<Member> met) {
-        Set<Address> pods = new LinkedHashSet<>();
-        names.values().forEach(name -> pods.addAll(name.ready == null ? List.of() : name.ready));
-        pods.removeIf(pod -> pod.ipLength() != loop.snapshot().self().address().ipLength());
+    /** Takes the outcomes of a round. A pod that refuses connections runs no member yet, and so waits for no data. */
+    void onRound(List<SeedOutcome> outcomes) {
+        Set<String> heard = new HashSet<>();
+        outcomes.stream()
+                .filter(each -> each.kind() != SeedAnswer.ABSENT || !each.tried())
+                .forEach(each -> heard.add(each.key()));
+        names.values().forEach(name -> name.silentSince.keySet().removeIf(pod -> heard.contains(pod.toString())));
+    }
+
+    /**
+     * Returns the ready pods that are none of these members. A dual-stack pod counts in this member's family only.
+     *
+     * @param orSilent whether new pods count too that have been silent for long. They may wait behind a firewall
+     */
+    List<SeedOutcome> unmet(List<Member> met, boolean orSilent) {
+        Map<Address, String> pods = new LinkedHashMap<>();
+        for (Name name : names.values()) {
+            name.silentSince.forEach((pod, since) -> {
+                if (orSilent && loop.nanoTime() - since >= SILENT_NANOS) {
+                    pods.put(pod, "a new pod that has never answered");
+                }
+            });
+            requireNonNullElse(name.ready, List.<Address>of()).forEach(pod -> pods.put(pod, "listed as ready"));
+        }
+        pods.keySet().removeIf(pod -> pod.ipLength() != loop.snapshot().self().address().ipLength());
         for (int i = 0; i < met.size() && !pods.isEmpty(); i++) {
             pods.remove(met.get(i).address());
         }
-        return pods.stream()
-                .map(pod -> SeedOutcome.unresolved(pod.toString(), "listed as ready")
+        return pods.entrySet().stream()
+                .map(pod -> SeedOutcome.unresolved(pod.getKey().toString(), pod.getValue())
                         .withKind(SeedAnswer.READY_UNMET))
                 .toList();
     }
@@ -127,6 +159,11 @@ final class ReadyNames {
         if (name.failing && name.ready != null) {
             name.ready = name.ready.stream().filter(all::contains).toList();
         }
+        Set<Address> present = new HashSet<>(all);
+        Set<Address> before = requireNonNullElse(name.all, present);
+        name.all = present;
+        name.silentSince.keySet().retainAll(present);
+        all.stream().filter(pod -> !before.contains(pod)).forEach(pod -> name.silentSince.put(pod, loop.nanoTime()));
         sources.listReader.accept(seed, all);
     }
 

@@ -239,6 +239,70 @@ class SignsOfAClusterTest implements OneSeed {
         lastOldMemberOfARolloutThatWentApartReportsALoss(PODS, 2, false, 2);
     }
 
+    /** What happens beside the only old pod, which then stops. No other pod is ready. */
+    record Beside(String name, boolean isLoss, Consumer<Deployment> steps) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    static Stream<Beside> unreadyPods() {
+        return Stream.of(
+                new Beside("nothing, or pods without an address", false, d -> d.after(150)),
+                new Beside("a pod waits behind a firewall", true, SignsOfAClusterTest::waitingPod),
+                new Beside("two pods wait there", true, d -> waitingPod(d.isolate(1, 2).start(2, PODS))),
+                new Beside("a pod waits there beside a crashing one", true, d -> waitingPod(crashingPod(d))),
+                new Beside("the waiting pod is rolled back", false, d -> waitingPod(d).kill(1)),
+                new Beside("a pod keeps crashing", false, d -> crashingPod(d).after(150)),
+                new Beside(
+                        "a crashing pod is deleted, and DNS lags",
+                        false,
+                        d -> crashingPod(d).after(150).isolate(3).after(55)),
+                new Beside(
+                        "a pod is deleted while it starts, and DNS lags",
+                        false,
+                        d -> crashingPod(d).isolate(3).after(55)),
+                new Beside("a member has left, and its machine is off", false, d -> {
+                    d.start(1, PODS).after(10).stop(1).isolate(1).running.add(1);
+                    d.after(150);
+                }));
+    }
+
+    private static Deployment waitingPod(Deployment site) {
+        return site.isolate(1, 2).start(1, PODS).after(150);
+    }
+
+    /** DNS lists the pod, and its machine refuses connections. */
+    private static Deployment crashingPod(Deployment site) {
+        site.running.add(3);
+        return site;
+    }
+
+    @ParameterizedTest
+    @MethodSource("unreadyPods")
+    void lastOldPodReportsALossOnlyIfANewPodMayWaitForItsData(Beside row) {
+        Deployment site = site(false).form(1, PODS);
+        row.steps.accept(site);
+        assertEquals(Set.of(0), site.ready);
+
+        ShutdownReport report = site.stop(0).report(0);
+
+        assertEquals(List.of(row.isLoss, !row.isLoss), List.of(report.lostData(), report.lastMember()));
+    }
+
+    /** Kubernetes keeps listing the pod of a machine that is off. */
+    @Test
+    void teardownIsNoLossBesideAnOlderPodThatWasForcedToLeave() {
+        Deployment site = site(false).form(2, PODS).powerOff(1).after(60);
+        site.running.add(1);
+        site.clusters.await(site.clusters.cluster(0).forceLeave("n1", false), ofSeconds(10));
+
+        site.start(2, PODS).after(10).stop(0).after(150).stop(2);
+
+        assertTrue(site.report(2).lastMember());
+    }
+
     @Test
     void teardownIsNoLossWhileDnsStillListsThePodsThatHaveLeft() {
         Deployment site = site(false).form(3, PODS).stop(2).stop(1).stop(0);
