@@ -140,6 +140,11 @@ public final class NodePresence implements Feature, UnlistedMembers {
         return absentees.any();
     }
 
+    /** Returns the listed members that have failed, and are not dropped. Any thread. */
+    private List<String> missing() {
+        return absences.names(each -> each.told == null && each.isMissing());
+    }
+
     /** Returns what this member cannot tell at present. Any thread. */
     public PossibleSplit possibleSplit() {
         return doubts.present();
@@ -360,6 +365,12 @@ public final class NodePresence implements Feature, UnlistedMembers {
         }
         if (!changes.isEmpty()) {
             absences.onEvents(changes, loop.snapshot().live(), loop.nanoTime());
+            if (loop.snapshot().live() <= Briefings.FANOUT && !missing().isEmpty()) {
+                // The earlier verdicts of a large loss have left the dials to members that have failed since.
+                loop.command(() -> missing().stream()
+                        .filter(name -> !dials.containsKey(name))
+                        .forEach(this::dialIfSilent));
+            }
             boolean duringLoss = absences.openLoss(loop.nanoTime()) != null;
             for (Event.MemberEvent change : changes) {
                 onChange(change, duringLoss);
@@ -415,7 +426,6 @@ public final class NodePresence implements Feature, UnlistedMembers {
 
     @Override
     public void addFigures(Map<String, Object> figures) {
-        List<String> missing = absences.names(each -> each.told == null && each.isMissing());
-        figures.put("hearsay.members_missing", (long) missing.size());
+        figures.put("hearsay.members_missing", (long) missing().size());
     }
 }
