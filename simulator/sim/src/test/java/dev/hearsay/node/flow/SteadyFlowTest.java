@@ -10,10 +10,12 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.node.flow.SteadyFlow.From;
 import dev.hearsay.node.flow.SteadyFlow.Kind;
 import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.RandomSeeds;
 import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.LinkAccess;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
+import java.util.LongSummaryStatistics;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,15 +85,36 @@ class SteadyFlowTest implements OneSeed {
     }
 
     @ParameterizedTest
-    @CsvSource({"EVENTS, 20, 1000, ONE", "EVENTS, 50, 50, ALL", "WRITES, 20, 1000, ALL", "WRITES, 50, 200, ONE"})
+    @CsvSource({"EVENTS, 50, 50, ALL", "WRITES, 20, 1000, ALL", "WRITES, 50, 200, ONE"})
     void flowSurvivesPacketLossAndAKill(Kind kind, int members, int perSecond, From from) {
-        try (SteadyFlow flow = new SteadyFlow(kind, SimulatedClusters.of(members), seed())) {
+        long missed = missedUnderLossAndAKill(kind, members, perSecond, from, seed());
+        // Events are best effort: in 14 runs, 0.10.0 missed one of these 200 on average.
+        assertTrue(missed <= (kind == Kind.EVENTS ? 1 : 0), missed + " missed");
+    }
+
+    /**
+     * One run says little: in 20 runs of these 4,000 events, 0.10.0 missed 0 to 25. So the mean is judged. It may
+     * exceed that of 0.10.0 only by two standard errors, which is what chance explains.
+     */
+    @Seeded(10)
+    void fastEventsUnderLossMissNoMoreThanInTheLastRelease(RandomSeeds seeds) {
+        double lastMean = 7.1;
+        double lastDeviation = 6.1;
+        LongSummaryStatistics missed = new LongSummaryStatistics();
+        for (long seed : seeds) {
+            missed.accept(missedUnderLossAndAKill(Kind.EVENTS, 20, 1000, From.ONE, seed));
+        }
+        double bound = lastMean + 2 * lastDeviation / Math.sqrt((double) missed.getCount());
+        assertTrue(missed.getAverage() <= bound, missed.toString());
+    }
+
+    private static long missedUnderLossAndAKill(Kind kind, int members, int perSecond, From from, long seed) {
+        try (SteadyFlow flow = new SteadyFlow(kind, SimulatedClusters.of(members), seed)) {
             int victim = flow.excuseLast();
             flow.clusters.loss(0.05).after(SteadyFlow.LEAD.plus(ofMillis(500)), () -> flow.clusters.crash(victim));
             flow.run(perSecond, from, ofSeconds(2));
             assertEquals(0, flow.failedCalls());
-            // Events are best effort: at 1,000 a second, about one in 300 misses a member under the pace of 0.10.0.
-            assertTrue(flow.missed() <= (kind == Kind.EVENTS ? perSecond * 4 / 200 : 0), flow.missed() + " missed");
+            return flow.missed();
         }
     }
 
