@@ -420,7 +420,7 @@ final class Stream {
                 StreamFailure told = engine.tcp().enabled() && request instanceof StreamMessage.StreamPing
                         ? engine.tcp().peers(to).weigh(id, address, failure)
                         : failure;
-                String detail = failure == StreamFailure.TIMEOUT && connected ? Timeline.UNANSWERED : failure.text();
+                String detail = failure == StreamFailure.TIMEOUT && connected ? Timeline.UNANSWERED : "";
                 to.core().onStreamFailed(id, told, detail, localNow, to);
             }
         }

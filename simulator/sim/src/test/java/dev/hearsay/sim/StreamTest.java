@@ -47,6 +47,7 @@ class StreamTest {
         sim.crash(0);
         assertEquals(2 * WAY, join());
         assertEquals(List.of(StreamFailure.REFUSED), failures());
+        assertEquals("", heard.all(Event.SeedFailed.class).getFirst().detail(), "it must not repeat the failure");
     }
 
     @Test
