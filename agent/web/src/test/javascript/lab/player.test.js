@@ -1,7 +1,7 @@
 /** The clock of runs: playing, going back, acting now and in the past. Run by PagesTest. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { shareOf } from "../../site/lab/faults.js";
+import { inWords, shareOf } from "../../site/lab/faults.js";
 import { readLink, writeLink } from "../../site/lab/link.js";
 import { valueOf } from "../../site/lab/settings.js";
 import { KIND, PROCESS } from "../../site/common/playback.js";
@@ -257,4 +257,10 @@ test("a value that breaks its rule is named with the rule, and never bent", () =
   const nodes = { type: "int", min: 2, max: 100_000 };
   assert.deepEqual(["1,000", "1,5", "0,500"].map((text) => valueOf(nodes, text).value), [1000, undefined, undefined]);
   assert.match(valueOf({ type: "choice", choices: ["a", "b"] }, "c").rule, /a, b/);
+});
+
+test("the list of actions says which nodes an action skips", () => {
+  const actions = [["crash", 3], ["pause", 3, 4, 5], ["partition", 3, 4], ["restart", 3, 4], ["resume", 6], ["crash", 4], ["heal"]];
+  assert.deepEqual(inWords(actions.map(([deed, ...nodes]) => ({ do: deed, nodes }))),
+    ["crash 3", "pause 4, 5 (skips 3)", "cut off 3, 4", "restart 3 (skips 4)", "resume (skips 6)", "crash 4", "heal"]);
 });

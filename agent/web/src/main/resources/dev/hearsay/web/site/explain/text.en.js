@@ -205,7 +205,7 @@ export default {
   "doors.lab": "The lab",
   "doors.lab.text": "Choose, kill, cut, rewind, compare.",
   "doors.simulator": "The simulator",
-  "doors.simulator.text": "The same runs on the command line: scenarios, faults, reports.",
+  "doors.simulator.text": "The same experiments on the command line: scenarios, faults, reports.",
   "doors.validation": "The papers, measured again",
   "doors.validation.text": "What was published, beside what this code does.",
   "doors.docs": "The manual",

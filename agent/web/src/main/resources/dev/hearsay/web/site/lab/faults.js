@@ -10,6 +10,8 @@ const NAMED_MOST = 6;
 const SCATTERED_MOST = 400;
 
 const WORDS = { partition: "cut off" };
+/** What must have happened to a node last for an action to fit it, as in the engine's ActionRules. */
+const FITS_AFTER = { crash: ["restart", "pause", "resume"], restart: ["crash"], pause: ["restart", "resume"], resume: ["pause"] };
 
 export class Faults {
   #session;
@@ -145,9 +147,10 @@ export class Faults {
 
   #list() {
     const { actions } = this.#session.player;
-    byId("actions").replaceChildren(...(actions.length === 0 ? [el("li", { class: "quiet" }, "none")] : actions.map((action) => el("li", {},
-      el("span", {}, `${time(action.at)}: ${inWords(action)} `),
-      el("button", { type: "button", class: "plain", "aria-label": `Without: ${time(action.at)}, ${inWords(action)}`,
+    const words = inWords(actions);
+    byId("actions").replaceChildren(...(actions.length === 0 ? [el("li", { class: "quiet" }, "none")] : actions.map((action, i) => el("li", {},
+      el("span", {}, `${time(action.at)}: ${words[i]} `),
+      el("button", { type: "button", class: "plain", "aria-label": `Without: ${time(action.at)}, ${words[i]}`,
         title: "Replay the run without this action", onclick: () => this.#session.remove(action) }, "×")))));
   }
 }
@@ -171,15 +174,24 @@ export function shareOf(sizes, share, able, pick) {
   return chosen;
 }
 
-function inWords(action) {
-  const what = WORDS[action.do] ?? action.do;
-  if (action.do === "loss") {
-    return `loss of ${action.value} %`;
-  }
-  if (!action.nodes?.length) {
-    return what;
-  }
-  return action.nodes.length <= NAMED_MOST ? `${what} ${action.nodes.join(", ")}` : `${what} ${number(action.nodes.length)} nodes`;
+/** What each of the actions, which are in the order of time, does to which nodes, and which nodes it skips. */
+export function inWords(actions) {
+  const last = new Map();
+  const named = (some) => (some.length <= NAMED_MOST ? some.join(", ") : `${number(some.length)} nodes`);
+  return actions.map((action) => {
+    const what = action.do === "loss" ? `loss of ${action.value} %` : WORDS[action.do] ?? action.do;
+    const done = [];
+    const skipped = [];
+    for (const node of action.nodes ?? []) {
+      const after = FITS_AFTER[action.do];
+      const fits = !after || after.includes(last.get(node) ?? "restart");
+      (fits ? done : skipped).push(node);
+      if (after && fits) {
+        last.set(node, action.do);
+      }
+    }
+    return `${what} ${named(done)}`.trim() + (skipped.length > 0 ? ` (skips ${named(skipped)})` : "");
+  });
 }
 
 /**
