@@ -117,8 +117,9 @@ export class Api {
 
   async #fetch(path, options) {
     const headers = { ...options.headers };
-    if (this.token !== "") {
-      headers.Authorization = `Bearer ${this.token}`;
+    const { token } = this;
+    if (token !== "") {
+      headers.Authorization = `Bearer ${token}`;
     }
     let response;
     try {
@@ -130,7 +131,8 @@ export class Api {
       throw new ApiError(0, "no_answer", `no answer from the agent${outcome(options.method)}`);
     }
     if (!response.ok) {
-      if (response.status === 401) {
+      // A late refusal says nothing about a token that was entered after the request.
+      if (response.status === 401 && token === this.token) {
         this.onDenied();
       }
       throw await refusal(response);

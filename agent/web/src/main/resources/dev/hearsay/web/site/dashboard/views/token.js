@@ -42,7 +42,7 @@ export function tokenForm(app) {
     app.session.useToken(input.value.trim());
     input.value = "";
   });
-  app.frames.watch(["connection"], () => {
+  app.frames.watch(["connection", "rights"], () => {
     const { phase, reason } = app.state.connection;
     if (phase === "denied") {
       problem.textContent = reason === "wrong" ? "The agent refused this token." : "";
@@ -50,7 +50,8 @@ export function tokenForm(app) {
         dialog.showModal();
       }
       input.focus();
-    } else if (phase !== "connecting" && dialog.open) {
+    } else if ((phase !== "connecting" || app.state.rights !== null) && dialog.open) {
+      // An agent that is still joining keeps the page connecting, although it has accepted the token.
       dialog.close();
     }
   });
