@@ -36,9 +36,16 @@ public record Voters(List<String> names, String group, Duration maxTerm, int dig
     private static final int MAX_NAME_BYTES = 255;
 
     /**
+     * A list in another notation: in brackets, in quotes, or with semicolons for commas. Only the whole list is judged,
+     * because a member's name may have these characters, as {@code [::1]:7946} does.
+     */
+    private static final String OTHER_NOTATION = "\\[([^\\]]*,.*)?]|[\\[({]?(['\"]).*\\2,?[\\])}]?|[^,]*;[^,]*";
+
+    /**
      * Reads names in any order. One text may have several, with commas between them.
      *
-     * @throws IllegalArgumentException if a name is repeated, is too long or has white space in it, or there are too many
+     * @throws IllegalArgumentException if a name is repeated, is too long or has white space in it, if there are
+     *     too many, or if the list has another notation, such as {@code ['a','b']} or {@code a;b}
      */
     public static Voters parse(Collection<String> texts) {
         TreeSet<String> names = new TreeSet<>();
@@ -56,6 +63,11 @@ public record Voters(List<String> names, String group, Duration maxTerm, int dig
                     throw new IllegalArgumentException("voters has '" + name + "' twice: name each member once");
                 }
             }
+        }
+        String list = String.join(",", texts).strip();
+        if (!names.isEmpty() && list.matches(OTHER_NOTATION)) {
+            throw new IllegalArgumentException(
+                    "voters is " + list + ": write no brackets or quotes, and separate the names with commas");
         }
         if (names.size() > MAX_VOTERS) {
             throw new IllegalArgumentException(

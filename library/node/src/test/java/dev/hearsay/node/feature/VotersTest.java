@@ -22,6 +22,19 @@ class VotersTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"['a','b']", "['a', 'b']", "[\"a\"]", "[a, b]", "[]", "('a',)", "'a,b'", "a;b;c"})
+    void aListInAnotherNotationIsRefused(String text) {
+        assertThrows(IllegalArgumentException.class, () -> Voters.parse(List.of(text)));
+        assertThrows(IllegalArgumentException.class, () -> Voters.parse(List.of(text.split(",", -1))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[::1]", "[::1],[::2]", "[::1]:1,[::1]:2", "web[1],web[2]", "o'hare", "eu;1,eu;2"})
+    void aNameMayHaveBracketsQuotesAndSemicolons(String text) {
+        assertEquals(text, String.join(",", Voters.parse(List.of(text)).names()));
+    }
+
+    @ParameterizedTest
     @CsvSource({"app, 5000, false", "app, 5001, true", "x, 5000, true"})
     void strayMustAnswerIfItVotesOrHasALongerTerm(String member, long termMillis, boolean mustAnswer) {
         Voters stray = Voters.parse(List.of("x")).withMaxTerm(Duration.ofMillis(termMillis));
