@@ -86,6 +86,7 @@ public final class Hearsay {
         private @Nullable String name;
         private @Nullable String bindHost;
         private boolean declinesKey;
+        private boolean confined;
         private @Nullable Versions versions;
         private final Map<String, String> tags = new LinkedHashMap<>();
         private @Nullable AllowList allowed;
@@ -859,7 +860,14 @@ public final class Hearsay {
 
         /** Internal: returns what the key and TLS that are set so far allow, so that a framework can refuse its seeds early. */
         public Confinement confinement() {
-            return Confinement.of(tls != null || settings.wire.keyring() != null, declinesKey);
+            return confined
+                    ? Confinement.LOOPBACK
+                    : Confinement.of(tls != null || settings.wire.keyring() != null, declinesKey);
+        }
+
+        /** Internal: keeps the member on loopback despite its key, which only this machine has. */
+        public void confine() {
+            confined = true;
         }
 
         private static void warn(String message) {

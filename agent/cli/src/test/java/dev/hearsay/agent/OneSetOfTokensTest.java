@@ -90,6 +90,17 @@ class OneSetOfTokensTest {
         }
     }
 
+    @Test
+    void thePackagesKeyKeepsLocalMembersOutAndTheAgentOnLoopback() throws Exception {
+        Files.writeString(folder.resolve("default-gossip.key"), KEY.toBase64());
+        try (AgentProcess agent = AgentProcess.startHearsay("a", HOST, "-config-dir=" + folder);
+                AgentProcess stranger = AgentProcess.startHearsay("b", "127.0.149.2")) {
+            assertTrue(stranger.type("join", HOST).contains("[exit"));
+            assertEquals(1, agent.members().size());
+            agent.awaitLog("gossip key of this machine, so it stays on loopback");
+        }
+    }
+
     private static void check(AgentProcess agent, Row... rows) throws IOException {
         for (Row row : List.of(rows)) {
             boolean rpc = agent.type("members", "-rpc-auth=" + row.token()).contains("alive");

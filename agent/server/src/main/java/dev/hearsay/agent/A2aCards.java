@@ -9,10 +9,12 @@ import dev.hearsay.agent.lean.JsonValues;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.StateView;
+import dev.hearsay.node.file.FileErrors;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +36,8 @@ public final class A2aCards {
      * @throws IOException with one line that says what is wrong, without the file's name
      */
     public static byte[] read(Path file) throws IOException {
-        if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
-            throw new IOException(
-                    Files.exists(file) ? "it is not a file that this user may read" : "there is no such file");
+        if (!Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()) {
+            throw new IOException("it is not a file");
         }
         if (Files.size(file) > MAX_BYTES) {
             throw new IOException("a card may have at most " + MAX_BYTES + " bytes");
@@ -64,7 +65,9 @@ public final class A2aCards {
         try {
             cluster.state().fact(FACT, read(file)).join();
         } catch (CompletionException | IOException e) {
-            String cause = Causes.unwrap(e).getMessage();
+            String cause = e instanceof IOException io
+                    ? FileErrors.reason(io)
+                    : Causes.unwrap(e).getMessage();
             throw new HearsayException("cannot publish the A2A card " + file + ": " + cause, e);
         }
     }

@@ -60,6 +60,8 @@ final class NodeStart {
                 .state(settings.state());
         if (settings.declinesKey()) {
             builder.encrypt("none");
+        } else if (settings.hasLocalKey()) {
+            builder.confine();
         }
         SecuritySettings security = new SecuritySettings(settings);
         builder.transport(security.transport());
@@ -83,7 +85,7 @@ final class NodeStart {
         }
         if (settings.has(Setting.KEYRING_FILE)) {
             builder.keyringStore(new KeyringFile(settings.file(Setting.KEYRING_FILE)));
-        } else if (settings.has(Setting.ENCRYPT) && settings.has(Setting.ROTATED_KEYS_FILE)) {
+        } else if (settings.hasFixedKey() && settings.has(Setting.ROTATED_KEYS_FILE)) {
             keepRotatedKeys(builder, settings);
         }
         if (!settings.announcedDatacenter().isEmpty()) {

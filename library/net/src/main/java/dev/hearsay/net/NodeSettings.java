@@ -102,7 +102,8 @@ public final class NodeSettings implements Cloneable {
         return "transport: " + transport.name().toLowerCase(Locale.ROOT) + "; encryption: "
                 + (layers.isEmpty() ? "none" : String.join(" and ", layers))
                 + (confinement == Confinement.LOOPBACK
-                        ? ", so it stays on loopback. To reach other machines, set 'encrypt'"
+                        ? (layers.isEmpty() ? "" : " of this machine")
+                                + ", so it stays on loopback. To reach other machines, set 'encrypt'"
                         : "");
     }
 

@@ -4,13 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hearsay.agent.state.TokenFile;
 import dev.hearsay.core.Bytes;
+import dev.hearsay.node.file.FileErrors;
 import dev.hearsay.node.text.UnicodeText;
 import dev.hearsay.wire.Sha256;
-import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -57,12 +56,8 @@ public final class AccessFile {
                     file.mistakes.add(place + e.getMessage() + (hidden ? ". Replace its no-break spaces" : ""));
                 }
             }
-        } catch (NoSuchFileException e) {
-            file.mistakes.add(path + ": there is no such file");
-        } catch (CharConversionException e) {
-            file.mistakes.add(path + ": " + e.getMessage());
         } catch (IOException e) {
-            file.mistakes.add(path + ": it cannot be read: " + e.getMessage());
+            file.mistakes.add(path + ": " + FileErrors.reason(e));
         }
         return file;
     }

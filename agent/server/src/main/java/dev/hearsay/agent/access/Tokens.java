@@ -37,8 +37,11 @@ public record Tokens(Supplier<String> main, Supplier<String> rpcAuth, HttpSecuri
             checkup.note(
                     "no_token",
                     "every user of the agent's machine can read all data, and control the agent",
-                    "save the output of 'hearsay keygen' in a private file, such as " + TokenFile.PACKAGED
-                            + ", name it as token_file, and reload. Clients then need that token: see docs/run/install.md");
+                    "save the output of 'hearsay keygen' in a file that only the agent's user or group can read,"
+                            + " name it as token_file, and reload. For the service, pipe it into"
+                            + " 'sudo install -m 640 -g hearsay /dev/stdin " + TokenFile.PACKAGED + "'."
+                            + " Clients then need that token, and only a key keeps local users from joining:"
+                            + " see docs/run/install.md");
         }
     }
 

@@ -99,6 +99,16 @@ public final class AgentSettings {
         return !isDefault(Setting.ENCRYPT) && !has(Setting.ENCRYPT);
     }
 
+    /** Returns whether the key is the Debian package's, which only keeps other local users out. */
+    public boolean hasLocalKey() {
+        return has(Setting.ENCRYPT) && isDefault(Setting.ENCRYPT) && !has(Setting.KEYRING_FILE);
+    }
+
+    /** Returns whether the operator has set a single key, rather than a keyring. */
+    public boolean hasFixedKey() {
+        return has(Setting.ENCRYPT) && !isDefault(Setting.ENCRYPT) && !has(Setting.KEYRING_FILE);
+    }
+
     /** Returns the addresses of HTTP that are in use and that tokens protect. */
     List<Setting> httpListeners() {
         return Stream.of(Setting.HTTP_ADDR, Setting.CONSUL_ADDR)

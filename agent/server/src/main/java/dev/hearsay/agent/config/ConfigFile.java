@@ -1,13 +1,12 @@
 package dev.hearsay.agent.config;
 
 import dev.hearsay.api.service.Services;
+import dev.hearsay.node.file.FileErrors;
 import dev.hearsay.node.text.Durations;
 import dev.hearsay.node.text.NearestWord;
 import dev.hearsay.node.text.UnicodeText;
-import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -71,12 +70,8 @@ final class ConfigFile {
             mistakes.add(
                     new ConfigException(file + ", line " + e.line + ": it is not well-formed HCL: " + e.getMessage()));
             return List.of();
-        } catch (NoSuchFileException e) {
-            cause = "there is no such file";
-        } catch (CharConversionException e) {
-            cause = e.getMessage();
         } catch (IOException e) {
-            cause = "it cannot be read: " + e.getMessage();
+            cause = FileErrors.reason(e);
         }
         mistakes.add(new ConfigException(file + ": " + cause));
         return List.of();

@@ -2,6 +2,7 @@ package dev.hearsay.agent.config;
 
 import dev.hearsay.agent.service.ConfiguredServices;
 import dev.hearsay.net.host.EnvironmentVariable;
+import dev.hearsay.node.file.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * <p>Later sources win: the defaults, the environment, the files in the order given, the flags. A directory
  * stands for its files that have a {@link Format}, sorted by name. Its other files cause a warning.
  *
- * <p>The token that the Debian package sets is only a default, which yields to a token from any other source.
+ * <p>The token and the key of the Debian package are only defaults, which yield to those from any other source.
  */
 public final class ConfigSource {
     /** What editors, file managers and Kubernetes' volumes leave in a directory. */
@@ -27,6 +28,9 @@ public final class ConfigSource {
 
     /** Where the package sets its token. A key of its own would keep earlier releases from reading the file. */
     private static final String DEFAULT_TOKEN = "00-default-token.yaml";
+
+    /** The package's key. It is no setting, because an earlier release would take that for the cluster's key. */
+    private static final String DEFAULT_KEY = "default-gossip.key";
 
     private final List<String> paths;
     private final Map<Setting, List<String>> flags;
@@ -111,7 +115,9 @@ public final class ConfigSource {
         }
         addresses.addTo(settings);
         for (Path file : skipped) {
-            if (!settings.mentions(file)) {
+            if (file.endsWith(DEFAULT_KEY)) {
+                settings.localKey(file);
+            } else if (!settings.mentions(file)) {
                 mistakes.warn(file + " is not read: "
                         + (Files.isDirectory(file)
                                 ? "it is a directory"
@@ -154,7 +160,7 @@ public final class ConfigSource {
             }
             return files;
         } catch (IOException e) {
-            throw new ConfigException(path + ": the directory cannot be read: " + e.getMessage());
+            throw new ConfigException(path + ": the directory cannot be read: " + FileErrors.reason(e));
         }
     }
 }

@@ -4,12 +4,16 @@ import dev.hearsay.agent.A2aCards;
 import dev.hearsay.agent.service.ConfiguredServices;
 import dev.hearsay.agent.service.ScriptChecks;
 import dev.hearsay.agent.state.TagsFile;
+import dev.hearsay.agent.state.TokenFile;
 import dev.hearsay.net.Confinement;
 import dev.hearsay.net.host.AddressChoice;
 import dev.hearsay.net.host.Interfaces;
 import dev.hearsay.net.host.LocalAddress;
+import dev.hearsay.node.file.FileErrors;
 import dev.hearsay.node.text.Durations;
 import dev.hearsay.node.text.HostPort;
+import dev.hearsay.wire.GossipKey;
+import dev.hearsay.wire.Keyring;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
@@ -45,6 +49,7 @@ final class SettingsBuilder {
     private final AgentSettings settings;
 
     private final Mistakes mistakes;
+    private @Nullable Path localKey;
 
     /** Begins with the defaults. */
     SettingsBuilder(Mistakes mistakes) throws ConfigException {
@@ -78,6 +83,11 @@ final class SettingsBuilder {
         if (value.setting().row().secret && !Confinement.isNoKey(value.text())) {
             filesWithSecrets.add(file);
         }
+    }
+
+    /** Names a file with the key to use if the agent stays on loopback for lack of one. */
+    void localKey(Path file) {
+        localKey = file;
     }
 
     /** Adds to {@link AgentSettings#notes}. */
@@ -145,7 +155,7 @@ final class SettingsBuilder {
                 && !settings.has(Setting.STATE_FILE)) {
             warnings.add("Warning: " + origin(Setting.STATE_SYNC) + " has no effect without -data-dir or -state-file");
         }
-        if (!settings.isDefault(Setting.ROTATED_KEYS_FILE) && !hasFixedKey()) {
+        if (!settings.isDefault(Setting.ROTATED_KEYS_FILE) && !settings.hasFixedKey()) {
             warnings.add("Warning: " + origin(Setting.ROTATED_KEYS_FILE) + " has no effect without -encrypt");
         }
         if (settings.on(Setting.REJOIN) && !settings.has(Setting.SNAPSHOT)) {
@@ -160,10 +170,6 @@ final class SettingsBuilder {
             values.put(Setting.RESTART_TIME, grace);
         }
         return settings;
-    }
-
-    private boolean hasFixedKey() {
-        return settings.has(Setting.ENCRYPT) && !settings.has(Setting.KEYRING_FILE);
     }
 
     /**
@@ -207,7 +213,7 @@ final class SettingsBuilder {
     private void dataDir() {
         if (settings.has(Setting.DATA_DIR)) {
             values.putIfAbsent(Setting.SNAPSHOT, settings.file(Setting.DATA_DIR).resolve("hearsay.snapshot"));
-            if (hasFixedKey()) {
+            if (settings.hasFixedKey()) {
                 values.putIfAbsent(
                         Setting.ROTATED_KEYS_FILE,
                         settings.file(Setting.DATA_DIR).resolve(KeySettings.SAVED));
@@ -289,8 +295,20 @@ final class SettingsBuilder {
             if (settings.has(Setting.DISCOVER)) {
                 confinement.refuse(origin(Setting.DISCOVER));
             }
+            if (confinement == Confinement.LOOPBACK && localKey != null) {
+                useLocalKey(localKey);
+            }
         } catch (IllegalArgumentException e) {
             throw new ConfigException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void useLocalKey(Path file) throws ConfigException {
+        try {
+            values.put(Setting.ENCRYPT, Keyring.of(GossipKey.parse(TokenFile.read(file))));
+            filesWithSecrets.add(file);
+        } catch (IOException | IllegalArgumentException e) {
+            throw new ConfigException("cannot use the key in " + file + ": " + e.getMessage());
         }
     }
 
@@ -379,7 +397,7 @@ final class SettingsBuilder {
         try {
             return reader.read(file);
         } catch (IOException e) {
-            throw invalid(setting, file.toString(), String.valueOf(e.getMessage()));
+            throw invalid(setting, file.toString(), FileErrors.reason(e));
         }
     }
 

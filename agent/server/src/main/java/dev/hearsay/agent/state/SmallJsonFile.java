@@ -1,9 +1,10 @@
 package dev.hearsay.agent.state;
 
+import dev.hearsay.node.file.FileErrors;
 import dev.hearsay.node.text.UnicodeText;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -41,8 +42,8 @@ final class SmallJsonFile {
                 }
                 return content;
             }
-        } catch (NoSuchFileException e) {
-            throw new IOException("there is no such file", e);
+        } catch (FileSystemException e) {
+            throw new IOException(FileErrors.reason(e), e);
         } catch (JacksonException e) {
             throw new IOException(
                     "it is no JSON" + (e.getLocation() == null ? "" : ", at " + place(e.getLocation())), e);

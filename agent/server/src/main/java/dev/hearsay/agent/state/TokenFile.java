@@ -1,10 +1,11 @@
 package dev.hearsay.agent.state;
 
+import dev.hearsay.node.file.FileErrors;
 import dev.hearsay.node.text.UnicodeText;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
@@ -32,8 +33,8 @@ public final class TokenFile {
     public static String read(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             return checked(UnicodeText.decode(in.readNBytes(MAX_BYTES)).strip());
-        } catch (NoSuchFileException e) {
-            throw new IOException("there is no such file", e);
+        } catch (FileSystemException e) {
+            throw new IOException(FileErrors.reason(e), e);
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -167,6 +167,53 @@ class SecretsTest {
         assertEquals(TOKEN, settings.text(Setting.HTTP_TOKEN));
     }
 
+    /** OLD is the package's key. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            log_level: info                     | OLD | 127.0.0.1
+            data_dir: @/data                    | OLD | 127.0.0.1
+            retry_join: [127.0.0.2]             | OLD | 127.0.0.1
+            encrypt_key: NEW                    | NEW | 0.0.0.0
+            keyring_file: @/new.json            | NEW | 0.0.0.0
+            data_dir: @/saved; encrypt_key: NEW | NEW | 0.0.0.0
+            encrypt_key: none                   |     | 0.0.0.0
+            """)
+    void thePackagesKeyServesOnlyAnAgentThatStaysOnLoopback(String yaml, @Nullable String key, String host)
+            throws Exception {
+        AgentSettings settings = readPackage(yaml);
+        assertEquals(
+                key == null ? null : Keyring.of(GossipKey.parse(filled(key))),
+                settings.wire().keyring());
+        assertEquals(host, settings.address(Setting.BIND).host());
+        assertEquals("OLD".equals(key), settings.hasLocalKey());
+        assertFalse(settings.hasLocalKey() && (settings.hasFixedKey() || settings.has(Setting.ROTATED_KEYS_FILE)));
+        assertEquals(List.of(), settings.warnings());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "bind: 0.0.0.0, stays on loopback",
+        "retry_join: [192.0.2.1], stays on loopback",
+        "discover: prod, stays on loopback",
+        "data_dir: @/saved, no key is configured"
+    })
+    void thePackagesKeyIsNotTheClusters(String yaml, String message) {
+        refuses(message, () -> readPackage(yaml));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"''", "none", TOKEN})
+    void aDamagedKeyOfThePackageStopsTheStart(String content) throws Exception {
+        write("etc/default-gossip.key", content);
+        refuses("cannot use the key in", () -> readPackage(Map.of()));
+    }
+
+    private AgentSettings readPackage(String yaml) throws IOException, ConfigException {
+        write("etc/default-gossip.key", "OLD\n");
+        write("etc/agent.yaml", yaml.replace("; ", "\n"));
+        return readPackage(Map.of());
+    }
+
     private AgentSettings readPackage(Map<Setting, List<String>> flags) throws IOException, ConfigException {
         write("etc/00-default-token.yaml", "token_file: " + write("etc/token", "the-token-of-the-package"));
         return new ConfigSource(List.of(folder.resolve("etc").toString()), flags).read();

@@ -1,6 +1,7 @@
 package dev.hearsay.net.tls;
 
 import dev.hearsay.core.Bytes;
+import dev.hearsay.node.file.FileErrors;
 import dev.hearsay.node.text.UnicodeText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -159,7 +160,7 @@ public final class Sources {
         } catch (NoSuchFileException e) {
             throw new IOException(file.getFileName() + " does not exist", e);
         } catch (AccessDeniedException e) {
-            throw new IOException("this user may not read " + file.getFileName(), e);
+            throw new IOException(file.getFileName() + ": " + FileErrors.reason(e), e);
         }
     }
 }

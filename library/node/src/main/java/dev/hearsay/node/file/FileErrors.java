@@ -10,6 +10,11 @@ import java.nio.file.NoSuchFileException;
 public final class FileErrors {
     private FileErrors() {}
 
+    /** Returns why a file cannot be read, without the path. */
+    public static String reason(IOException e) {
+        return reason(e, "there is no such file");
+    }
+
     /**
      * Returns the reason, without the path.
      *
@@ -19,7 +24,7 @@ public final class FileErrors {
         if (e instanceof NoSuchFileException) {
             return ifMissing;
         } else if (e instanceof AccessDeniedException) {
-            return "permission denied";
+            return "permission denied for the user '" + System.getProperty("user.name") + "'";
         } else if (e instanceof ClosedByInterruptException) {
             return "the thread that used it was interrupted";
         }
