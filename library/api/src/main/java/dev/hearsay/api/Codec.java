@@ -67,9 +67,11 @@ public interface Codec<V> {
      *
      * <p>It also reads what Hearsay 0.10.0 wrote with Jackson 2 or 3, and neither encodes nor decodes a class that it could misread,
      * such as one with the {@code @JsonNaming} of Jackson 2. Because the two versions name the property of {@code getURL()} differently,
-     * it writes both {@code url} and {@code URL}.
+     * it writes both {@code url} and {@code URL}. Like every JSON codec, it refuses to encode a value that it could not
+     * read back whole, such as a subclass without type information.
      *
-     * @throws IllegalArgumentException if the type, or that of a field, is sealed and has no type information such as {@code @JsonTypeInfo}
+     * @throws IllegalArgumentException if the type, or that of a field, is sealed and has no type information such as {@code @JsonTypeInfo},
+     *     or two subtypes with one name
      * @throws IllegalStateException without Jackson 3. The message shows the mapper for an application that has Jackson 2.
      */
     static <V> Codec<V> json(Class<V> type) {

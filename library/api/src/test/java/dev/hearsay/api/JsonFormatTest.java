@@ -173,7 +173,10 @@ class JsonFormatTest {
     @MethodSource("samples")
     void membersWithJackson3ReadWhatIsWrittenButFailOnAnEnumWithItsOwnText(Sample sample) {
         Codec<Object> member = sample.codec(JACKSON_3);
-        assertEquals(sample.jackson3(), write(member, sample.value()));
+        assertEquals(sample.jackson3(), JACKSON_3.writeValueAsString(sample.value()));
+        if (!LOST_BY_JACKSON_3.contains(sample.name())) {
+            assertEquals(sample.jackson3(), write(member, sample.value()));
+        }
         String json = write(sample.codec(), sample.value());
         if (sample.name().startsWith("EnumWith")) {
             assertThrows(IllegalArgumentException.class, () -> read(member, json));

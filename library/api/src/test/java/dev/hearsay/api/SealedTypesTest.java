@@ -11,13 +11,18 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.lang.reflect.Type;
+import java.math.BigDecimal;
 import java.net.InetAddress;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -27,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A codec is refused if and only if its mapper could not tell the subtypes of a sealed type apart. */
+/** A type or a value is refused if and only if the mapper could not read it back. */
 class SealedTypesTest {
     private static final ObjectMapper JACKSON_2 = new ObjectMapper().findAndRegisterModules();
     private static final JsonMapper JACKSON_3 = new JsonMapper();
@@ -147,6 +152,9 @@ class SealedTypesTest {
                 new Ignored(1, null),
                 new IgnoredByName(1, null),
                 new WithFactory(new Debt(-1)),
+                new HasRenamed(List.of(new Renamed.Order.Created("7"), new Renamed.Invoice.Created("7"))),
+                new HasOpen(null),
+                new ByTime(Map.of(ZonedDateTime.parse("2027-04-01T00:30Z"), "a")),
                 new SealedByJava(ZoneId.of("Europe/Paris"), InetAddress.ofLiteral("10.0.0.1"), Sign.PLUS));
     }
 
@@ -160,6 +168,143 @@ class SealedTypesTest {
 
     private static <V> void assertComesBack(Codec<V> codec, V value) {
         assertEquals(value, codec.decode(codec.encode(value)));
+    }
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
+    sealed interface Shared {
+        sealed interface Order extends Shared {
+            record Created(String id) implements Shared.Order {}
+        }
+
+        sealed interface Invoice extends Shared {
+            record Created(String id) implements Shared.Invoice {}
+        }
+    }
+
+    record HasShared(List<Shared> events) {}
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
+    @JsonSubTypes({@JsonSubTypes.Type(Renamed.Order.Created.class), @JsonSubTypes.Type(Renamed.Invoice.Created.class)})
+    sealed interface Renamed {
+        sealed interface Order extends Renamed {
+            record Created(String id) implements Renamed.Order {}
+        }
+
+        sealed interface Invoice extends Renamed {
+            @JsonTypeName("InvoiceCreated")
+            record Created(String id) implements Renamed.Invoice {}
+        }
+    }
+
+    record HasRenamed(List<Renamed> events) {}
+
+    @ParameterizedTest
+    @ValueSource(classes = {Shared.class, HasShared.class})
+    void subtypesWithOneNameAreRefused(Class<?> type) {
+        for (Executable call : List.<Executable>of(
+                () -> Codec.json(type),
+                () -> Codec.json(JACKSON_3, type),
+                () -> Codec.json(JACKSON_2, type).encode(new Bid(5)))) {
+            String message = assertThrows(IllegalArgumentException.class, call).getMessage();
+            for (String part : List.of("$Order$Created", "$Invoice$Created", "@JsonTypeName")) {
+                assertTrue(message.contains(part), message);
+            }
+        }
+    }
+
+    private static final ZonedDateTime BERLIN = ZonedDateTime.parse("2027-04-01T00:30+02:00[Europe/Berlin]");
+    private static final ZonedDateTime PARIS = BERLIN.withZoneSameInstant(ZoneId.of("Europe/Paris"));
+
+    static class Base {
+        public int wheels = 4;
+    }
+
+    static class Van extends Base {
+        public int load = 2;
+    }
+
+    record HasBase(List<Base> all) {}
+
+    interface Open {}
+
+    record Opened(int id) implements Open {}
+
+    record HasOpen(Open content) {}
+
+    record ByRecord(Map<Opened, Integer> counts) {}
+
+    /** Jackson writes such a key with {@code toString}, and reads it with the constructor. */
+    record Sku(String id) {}
+
+    record BySku(Map<Sku, Integer> counts) {}
+
+    record ByTime(Map<ZonedDateTime, String> visits) {}
+
+    record Times(Set<ZonedDateTime> visits) {}
+
+    static Stream<Object> lossy() {
+        return Stream.of(
+                new HasBase(List.of(new Base(), new Van())),
+                new HasOpen(new Opened(1)),
+                new ByRecord(Map.of(new Opened(1), 2)),
+                new BySku(Map.of(new Sku("tea"), 2)),
+                new ByTime(Map.of(BERLIN, "a", PARIS, "b")),
+                new Times(Set.of(BERLIN, PARIS)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("lossy")
+    void aValueThatWouldNotComeBackWholeIsRefused(Object value) {
+        codecs(value.getClass()).forEach(codec -> assertRefused(() -> codec.encode(value)));
+    }
+
+    @Test
+    void aSubclassOfTheCodecsOwnTypeIsRefusedByItsLostField() {
+        for (Codec<Object> codec : codecs(Base.class)) {
+            String message = assertThrows(IllegalArgumentException.class, () -> codec.encode(new Van()))
+                    .getMessage();
+            assertTrue(message.contains("/load") || message.contains("\"load\""), message);
+        }
+    }
+
+    /** As Hibernate's proxies do, it adds a property without data. */
+    static class Proxy extends Base {
+        public Map<String, String> handler = Map.of();
+    }
+
+    @JsonIgnoreProperties(value = "now", allowGetters = true)
+    record Changing(Base base, Object untyped) {
+        @JsonProperty
+        long now() {
+            return System.nanoTime();
+        }
+    }
+
+    @Test
+    void aValueThatLosesNoPartIsAcceptedEvenIfItsJsonChanges() {
+        Codec<Changing> codec = Codec.json(Changing.class);
+        byte[] json = codec.encode(new Changing(new Proxy(), new BigDecimal("1.10")));
+        assertTrue(new String(json, UTF_8).contains("1.10"));
+    }
+
+    record Ordinary(String name, List<Payment> payments, Map<String, Sign> signs, ZonedDateTime at) {
+        static final AtomicInteger MADE = new AtomicInteger();
+
+        Ordinary {
+            MADE.incrementAndGet();
+        }
+    }
+
+    @Test
+    void anOrdinaryRecordIsNotReadBack() {
+        var value = new Ordinary("a", List.of(new Card(1)), Map.of("b", Sign.PLUS), BERLIN);
+        codecs(Ordinary.class).forEach(codec -> codec.encode(value));
+        assertEquals(1, Ordinary.MADE.get());
+    }
+
+    @SuppressWarnings("unchecked") // The tests pass values of this type.
+    private static List<Codec<Object>> codecs(Class<?> type) {
+        return List.of(Codec.json((Class<Object>) type), Codec.json(JACKSON_3, type), Codec.json(JACKSON_2, type));
     }
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)

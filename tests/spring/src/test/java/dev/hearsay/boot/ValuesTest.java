@@ -3,6 +3,7 @@ package dev.hearsay.boot;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
@@ -212,6 +213,17 @@ class ValuesTest {
 
     private static State state(Applications applications, int instance) {
         return applications.get(instance).getBean(Cluster.class).state().confirmedByAll();
+    }
+
+    record Stock(Map<Bid, Integer> counts) {}
+
+    @Test
+    void aValueThatWouldNotComeBackIsNotEncoded(Applications applications) {
+        for (Codec<Stock> codec : codecs(applications.get(0), Stock.class)) {
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> codec.encode(new Stock(Map.of(new Bid(5), 1))))
+                    .withMessageContaining("would not come back");
+        }
     }
 
     sealed interface Untagged {}

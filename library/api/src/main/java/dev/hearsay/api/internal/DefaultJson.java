@@ -51,9 +51,7 @@ public final class DefaultJson {
     private static final @Nullable JsonMapper WITH_ALL_MODULES =
             FOUND.stream().allMatch(DefaultJson::onlyAddsTypes) ? null : mapper(FOUND);
 
-    private static final Codec.Conversion<Object, byte[]> WRITER = MAPPER::writeValueAsBytes;
-
-    /** A program may make its codec anew for each call. */
+    /** Whether each checked type is doubtful. A program may make its codec anew for each call. */
     private static final Map<Class<?>, Boolean> CHECKED = Collections.synchronizedMap(new WeakHashMap<>());
 
     private DefaultJson() {}
@@ -61,18 +59,29 @@ public final class DefaultJson {
     /**
      * Returns a codec for the type. Call it only if Jackson 3 is there.
      *
-     * @throws IllegalArgumentException if {@linkplain SealedTypes the type could not be read back}
+     * @throws IllegalArgumentException if {@linkplain JsonTypes the type could not be read back}
      */
     public static <V> Codec<V> codec(Class<V> type) {
         try {
-            if (!CHECKED.containsKey(type)) {
-                SealedTypes.check(MAPPER, MAPPER.constructType(type));
-                CHECKED.put(type, true);
+            Boolean doubtful = CHECKED.get(type);
+            if (doubtful == null) {
+                doubtful = JsonTypes.check(MAPPER, MAPPER.constructType(type)).isDoubtful();
+                CHECKED.put(type, doubtful);
             }
+            return Codec.of(new Writer(type, doubtful), new Reader<>(type));
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException("Jackson cannot map " + type.getName(), e);
         }
-        return Codec.of(WRITER, new Reader<>(type));
+    }
+
+    private record Writer(Class<?> type, boolean doubtful) implements Codec.Conversion<Object, byte[]> {
+        @Override
+        public byte[] apply(Object value) throws Exception {
+            byte[] json = MAPPER.writeValueAsBytes(value);
+            return doubtful
+                    ? ReadBack.checked(MAPPER, json, bytes -> MAPPER.writeValueAsBytes(MAPPER.readValue(bytes, type)))
+                    : json;
+        }
     }
 
     /** A record, so that the codecs of one type are equal, and share what a set has learnt of its elements. */

@@ -25,7 +25,15 @@ public final class MapperJson {
     private final List<String> ignoredChecks;
     private volatile @Nullable Calls calls;
 
-    private record Calls(Object reader, Method read, Object writer, Method write) {}
+    private record Calls(Object reader, Method read, Object writer, Method write, boolean doubtful) {
+        byte[] encode(Object value) throws Exception {
+            return (byte[]) invoke(write, writer, value);
+        }
+
+        Object decode(byte[] bytes) throws Exception {
+            return invoke(read, reader, bytes);
+        }
+    }
 
     /**
      * Does not use the mapper yet.
@@ -54,7 +62,7 @@ public final class MapperJson {
      * Returns the codec. The codecs of one mapper and type are equal, so they share what a set has learnt of its elements.
      *
      * @param configured whether the mapper has its final settings. One of Jackson 2 can get more until its first use
-     * @throws IllegalArgumentException if the mapper has its final settings, and {@linkplain SealedTypes could not read the type}
+     * @throws IllegalArgumentException if the mapper has its final settings, and {@linkplain JsonTypes could not read the type}
      */
     public <V> Codec<V> codec(boolean configured) {
         if (configured || isJackson3()) {
@@ -67,7 +75,10 @@ public final class MapperJson {
         @Override
         public byte[] apply(V value) throws Exception {
             Calls calls = json.calls();
-            return (byte[]) invoke(calls.write, calls.writer, value);
+            byte[] bytes = calls.encode(value);
+            return calls.doubtful
+                    ? ReadBack.checked(json.mapper, bytes, written -> calls.encode(calls.decode(written)))
+                    : bytes;
         }
     }
 
@@ -75,8 +86,7 @@ public final class MapperJson {
         @Override
         @SuppressWarnings("unchecked") // The mapper reads the type that the caller names.
         public V apply(byte[] bytes) throws Exception {
-            Calls calls = json.calls();
-            return (V) invoke(calls.read, calls.reader, bytes);
+            return (V) json.calls().decode(bytes);
         }
     }
 
@@ -86,8 +96,9 @@ public final class MapperJson {
             try {
                 Object javaType =
                         mapperType.getMethod("constructType", Type.class).invoke(mapper, type);
+                JsonTypes types = JsonTypes.check(mapper, javaType);
                 // The class of a List<Event> does not show that its elements need their type's name.
-                Object writer = SealedTypes.check(mapper, javaType).hasTaggedArgument(javaType)
+                Object writer = types.hasTaggedArgument(javaType)
                         ? call(mapper, "writerFor", javaType)
                         : call(mapper, "writer");
                 Object reader = reader(javaType);
@@ -95,7 +106,8 @@ public final class MapperJson {
                         reader,
                         reader.getClass().getMethod("readValue", byte[].class),
                         writer,
-                        writer.getClass().getMethod("writeValueAsBytes", Object.class));
+                        writer.getClass().getMethod("writeValueAsBytes", Object.class),
+                        types.isDoubtful());
             } catch (ReflectiveOperationException e) {
                 throw new IllegalArgumentException("Jackson cannot map " + type.getTypeName(), e);
             }
@@ -129,17 +141,19 @@ public final class MapperJson {
     }
 
     /** Calls the public method that takes these arguments, and always has a result. */
-    static Object call(Object target, String name, Object... arguments) throws ReflectiveOperationException {
+    static Object call(Object target, String name, @Nullable Object... arguments) throws ReflectiveOperationException {
         return requireNonNull(find(target, name, arguments), name);
     }
 
     /** Calls the public method that takes these arguments. */
-    static @Nullable Object find(Object target, String name, Object... arguments) throws ReflectiveOperationException {
+    static @Nullable Object find(Object target, String name, @Nullable Object... arguments)
+            throws ReflectiveOperationException {
         for (Method method : target.getClass().getMethods()) {
             if (method.getName().equals(name)
                     && method.getParameterCount() == arguments.length
                     && IntStream.range(0, arguments.length)
-                            .allMatch(i -> method.getParameterTypes()[i].isInstance(arguments[i]))) {
+                            .allMatch(i ->
+                                    arguments[i] == null || method.getParameterTypes()[i].isInstance(arguments[i]))) {
                 return method.invoke(target, arguments);
             }
         }
