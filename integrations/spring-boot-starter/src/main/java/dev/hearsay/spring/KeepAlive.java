@@ -5,6 +5,7 @@ import dev.hearsay.api.internal.JobOffers;
 import dev.hearsay.api.internal.OwnedKeys;
 import dev.hearsay.api.internal.RealMember;
 import dev.hearsay.spring.join.TestIsolation;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +30,7 @@ final class KeepAlive implements ApplicationListener<ApplicationReadyEvent> {
         this.listeners = listeners;
     }
 
-    /** The runners have ended by now, and may have started a job. A test's context stays open after its tests. */
+    /** The runners have ended by now, but {@code main} may still start a job. A test's context stays open after its tests. */
     @Override
     public void onApplicationEvent(ApplicationReadyEvent event) {
         if (event.getApplicationContext().equals(context)
@@ -39,18 +40,22 @@ final class KeepAlive implements ApplicationListener<ApplicationReadyEvent> {
                         .bind("spring.main.keep-alive", Boolean.class)
                         .orElse(true)) {
             boolean subscribed = context.getBeanNamesForType(Cluster.Subscription.class).length > 0;
-            if (subscribed || hasWork()) {
-                Thread.ofPlatform().daemon(false).name("hearsay-keep-alive").start(() -> stay(subscribed));
-            }
+            Thread main = Thread.currentThread();
+            Thread.ofPlatform().daemon(false).name("hearsay-keep-alive").start(() -> stay(main, subscribed));
         }
     }
 
-    private void stay(boolean subscribed) {
+    private void stay(Thread main, boolean subscribed) {
         CompletableFuture<Void> closed = cluster.closed();
-        while (context.isActive() && (subscribed || hasWork())) {
+        while (context.isActive() && !closed.isDone()) {
             try {
-                closed.get(1, TimeUnit.SECONDS);
-                return;
+                // A thread that is no daemon keeps the JVM running anyway, so waiting for it delays no exit.
+                if (main.isDaemon() || main.join(Duration.ofSeconds(1))) {
+                    if (!subscribed && !hasWork()) {
+                        return;
+                    }
+                    closed.get(1, TimeUnit.SECONDS);
+                }
             } catch (TimeoutException stillOpen) {
                 // The work may have ended meanwhile.
             } catch (InterruptedException | ExecutionException ended) {

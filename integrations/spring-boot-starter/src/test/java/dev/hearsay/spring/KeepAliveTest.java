@@ -9,7 +9,9 @@ import dev.hearsay.api.topic.TopicMessage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +23,7 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 
-/** An application without a web server has a thread that is no daemon exactly while it has work. */
+/** An application without a web server has a thread that is no daemon while it has work, or {@code main} may start some. */
 @Tag("slow")
 class KeepAliveTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -61,7 +63,20 @@ class KeepAliveTest {
     @ParameterizedTest
     @EnumSource
     void aWorkerRunsUntilItsWorkIsClosed(Work work) throws Exception {
-        try (var _ = start(Object.class, work.start)) {
+        try (var _ = inMain(() -> start(Object.class, work.start))) {
+            Thread keeper = keeper();
+            started.close();
+            assertThat(keeper.join(PATIENCE)).isTrue();
+        }
+    }
+
+    @Test
+    void aWorkerRunsForAJobThatMainStartsAfterTheApplication() throws Exception {
+        try (var _ = inMain(() -> {
+            var context = start(Object.class, _ -> null);
+            started = Work.JOB.start.apply(context.getBean(Cluster.class));
+            return context;
+        })) {
             Thread keeper = keeper();
             started.close();
             assertThat(keeper.join(PATIENCE)).isTrue();
@@ -70,7 +85,7 @@ class KeepAliveTest {
 
     @Test
     void aWorkerWithAListenerMethodRunsUntilItsContextIsClosed() throws Exception {
-        var context = start(Orders.class, _ -> null);
+        var context = inMain(() -> start(Orders.class, _ -> null));
         Thread keeper = keeper();
         context.close();
         assertThat(keeper.join(PATIENCE)).isTrue();
@@ -91,7 +106,7 @@ class KeepAliveTest {
 
     @Test
     void aWorkerWithASubscriptionBeanRunsUntilItsMemberIsClosed() throws Exception {
-        try (var context = start(Subscriber.class, _ -> null)) {
+        try (var context = inMain(() -> start(Subscriber.class, _ -> null))) {
             Thread keeper = keeper();
             context.getBean(Cluster.class).close();
             assertThat(keeper.join(PATIENCE)).isTrue();
@@ -99,9 +114,11 @@ class KeepAliveTest {
     }
 
     @Test
-    void anApplicationThatOnlySendsEnds() {
-        try (var _ = start(Object.class, cluster -> cluster.entities("lots"))) {
-            assertThat(others).containsAll(keepers());
+    void anApplicationThatOnlySendsEnds() throws Exception {
+        try (var _ = inMain(() -> start(Object.class, cluster -> cluster.entities("lots")))) {
+            for (Thread keeper : keepers()) {
+                assertThat(others.contains(keeper) || keeper.join(PATIENCE)).isTrue();
+            }
         }
     }
 
@@ -112,10 +129,21 @@ class KeepAliveTest {
         }
     }
 
-    private Thread keeper() {
+    /** Starts the application on a thread that is no daemon, and has ended when this returns. */
+    private static <T> T inMain(Supplier<T> main) throws InterruptedException {
+        var thread = new CompletableFuture<Thread>();
+        var context = CompletableFuture.supplyAsync(
+                main, task -> thread.complete(Thread.ofPlatform().daemon(false).start(task)));
+        assertThat(thread.join().join(PATIENCE.multipliedBy(4))).isTrue();
+        return context.join();
+    }
+
+    /** Returns the thread that outlives {@code main}. */
+    private Thread keeper() throws InterruptedException {
         List<Thread> own =
                 keepers().stream().filter(each -> !others.contains(each)).toList();
         assertThat(own).hasSize(1);
+        assertThat(own.getFirst().join(Duration.ofMillis(200))).isFalse();
         return own.getFirst();
     }
 
