@@ -16,11 +16,13 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.util.ClassUtils;
 
 /** Refuses misspelt properties, and warns of misspelt variables. Boot's {@code ignoreUnknownFields} cannot exempt the cache's prefix, and prints values. */
 final class UnknownProperties {
     private static final Logger log = LoggerFactory.getLogger(UnknownProperties.class);
     private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of("hearsay");
+    private static final String CACHE_PROPERTIES = "dev.hearsay.cache.spring.CacheProperties";
 
     private final Map<ConfigurationPropertyName, Class<?>> known = new TreeMap<>();
 
@@ -43,7 +45,7 @@ final class UnknownProperties {
     void check(Environment environment) {
         for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
             if (source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource variables) {
-                warn(variables.getPropertyNames());
+                warnings(variables.getPropertyNames()).forEach(log::warn);
             } else if (source instanceof IterableConfigurationPropertySource names) {
                 names.stream()
                         .filter(PREFIX::isAncestorOf)
@@ -53,14 +55,24 @@ final class UnknownProperties {
         }
     }
 
-    private void warn(String[] variables) {
+    /** The cache refuses its own unknown properties, but Boot exempts variables from that. */
+    static List<String> warnings(String... variables) {
+        UnknownProperties all = new UnknownProperties();
+        if (ClassUtils.isPresent(CACHE_PROPERTIES, null)) {
+            all.known.remove(PREFIX.append("cache"));
+            all.collect(PREFIX.append("cache"), ClassUtils.resolveClassName(CACHE_PROPERTIES, null));
+        }
+        return all.mistyped(variables);
+    }
+
+    private List<String> mistyped(String[] variables) {
         List<String> settings = known.keySet().stream()
                 .map(name -> variable(name.toString()) + (known.get(name) == Map.class ? "_" : ""))
                 .toList();
         List<String> unread = Stream.of(variables)
                 .filter(name -> variable(name).startsWith("HEARSAY_") && !isRead(variable(name)))
                 .toList();
-        MistypedVariables.warnings(unread, settings).forEach(log::warn);
+        return MistypedVariables.warnings(unread, settings);
     }
 
     /** Boot reads {@code join-timeout} from {@code JOINTIMEOUT} and from {@code JOIN_TIMEOUT}, and a list also from {@code SEEDS_0}. */
