@@ -162,7 +162,8 @@ public class NetCluster extends NodeCluster<NodeDriver> {
             context().feature(NodeConditions.class).addCheck(settings.credentials::examine);
         }
         if (settings.admitsAnyone() && !resources.sockets().local().getAddress().isLoopbackAddress()) {
-            context().feature(NodeConditions.class)
+            context()
+                    .feature(NodeConditions.class)
                     .addCheck(checkup -> checkup.note(
                             "open_to_network",
                             "anyone who reaches its gossip port can join, and read and change all data",

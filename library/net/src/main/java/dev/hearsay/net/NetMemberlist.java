@@ -128,7 +128,9 @@ public final class NetMemberlist extends NetCluster implements MemberlistCluster
                 CompletableFuture<Void> result = sending.remove(failed.number());
                 if (result != null) {
                     String detail = failed.detail().isEmpty() ? "" : ": " + failed.detail();
-                    context().promises().fail(result, new SendException(failed.failure().text() + detail));
+                    context()
+                            .promises()
+                            .fail(result, new SendException(failed.failure().text() + detail));
                 }
             }
             default -> {}

@@ -212,19 +212,21 @@ final class SnapshotKeeper implements Remembered {
         int to = Math.min(known.size(), from + TRIED_AT_ONCE);
         List<String> tried = known.subList(from, to);
         log.info("member '{}' attempts to re-join members that it remembers: {}", cluster.nodeName(), tried);
-        var _ = cluster.rejoin(tried).whenComplete((result, _) -> cluster.execute(() -> {
-            List<String> others = new ArrayList<>(known);
-            if (result != null) {
-                // Some addresses may have turned out to be this node's own.
-                result.seeds().stream().filter(JoinResult.Seed::self).forEach(own -> others.remove(own.seed()));
-            }
-            int next = others.size() < known.size() ? from : to;
-            if (result != null && result.contacted() > 0) {
-                log.info("member '{}' has re-joined through {} members", cluster.nodeName(), result.contacted());
-                next = others.size();
-            }
-            attempt(cluster, loop, intervalNanos, others, next);
-        }));
+        var _ = cluster.rejoin(tried)
+                .whenComplete((result, _) -> cluster.execute(() -> {
+                    List<String> others = new ArrayList<>(known);
+                    if (result != null) {
+                        // Some addresses may have turned out to be this node's own.
+                        result.seeds().stream().filter(JoinResult.Seed::self).forEach(own -> others.remove(own.seed()));
+                    }
+                    int next = others.size() < known.size() ? from : to;
+                    if (result != null && result.contacted() > 0) {
+                        log.info(
+                                "member '{}' has re-joined through {} members", cluster.nodeName(), result.contacted());
+                        next = others.size();
+                    }
+                    attempt(cluster, loop, intervalNanos, others, next);
+                }));
     }
 
     /** Records an event, if it concerns the file. */

@@ -29,9 +29,9 @@ class EventBudgetWarningTest {
         send(clusters, "first", 300);
         assertEquals(List.of(WARNING.formatted("first", "")), warnings());
 
-        int unlogged = Integer.parseInt(
-                        clusters.run(ofSeconds(60)).cluster(0).stats().get("hearsay.user_events_over_budget"))
-                - 1;
+        int unlogged =
+                Integer.parseInt(clusters.run(ofSeconds(60)).cluster(0).stats().get("hearsay.user_events_over_budget"))
+                        - 1;
         send(clusters, "second", 1_100);
         String heldBack = " (and " + unlogged + " more like it since the last such line)";
         assertEquals(List.of(WARNING.formatted("first", ""), WARNING.formatted("second", heldBack)), warnings());

@@ -139,7 +139,9 @@ final class ReadyNames {
             });
             requireNonNullElse(name.ready, List.<Address>of()).forEach(pod -> pods.put(pod, "listed as ready"));
         }
-        pods.keySet().removeIf(pod -> pod.ipLength() != loop.snapshot().self().address().ipLength());
+        pods.keySet()
+                .removeIf(pod ->
+                        pod.ipLength() != loop.snapshot().self().address().ipLength());
         for (int i = 0; i < met.size() && !pods.isEmpty(); i++) {
             pods.remove(met.get(i).address());
         }

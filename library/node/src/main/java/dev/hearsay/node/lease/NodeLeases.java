@@ -164,7 +164,6 @@ public final class NodeLeases implements Leases, HandsOver {
                 checkLease(name);
                 return new LockCall(List.of(name), term.toNanos(), waits);
             }
-        
 
             @Override
             public Subscription lead(String name, Job job) {

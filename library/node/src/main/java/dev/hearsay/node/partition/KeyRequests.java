@@ -138,9 +138,9 @@ final class KeyRequests {
             if (result.isDone()) {
                 return;
             }
-            Duration left = Duration.ofNanos(Math.max(1, deadline - context.loop().nanoTime()));
-            CompletableFuture<byte[]> sent = context
-                    .feature(Requests.class)
+            Duration left =
+                    Duration.ofNanos(Math.max(1, deadline - context.loop().nanoTime()));
+            CompletableFuture<byte[]> sent = context.feature(Requests.class)
                     .request(member, RequestType.of(KeyCall.REQUEST + handoff).withTimeout(left), headers, body);
             attempt = sent;
             // A refusal is handled at once, or the payload would go through the loop's queue again, uncounted.

@@ -212,7 +212,8 @@ final class LivePartitions implements Partitions {
             scheduled = true;
             context.loop()
                     .schedule(
-                            this::refresh, Math.max(0, nextRefresh - context.loop().nanoTime()));
+                            this::refresh,
+                            Math.max(0, nextRefresh - context.loop().nanoTime()));
         }
     }
 
@@ -439,9 +440,7 @@ final class LivePartitions implements Partitions {
                     new HearsayStateException(Verdict.NOT_NOW, "this member has not joined its cluster yet"));
         }
         PartitionMap current = map();
-        return context
-                .feature(Requests.class)
-                .request(current.ownersOf(current.partition(key)), needed, type, payload);
+        return context.feature(Requests.class).request(current.ownersOf(current.partition(key)), needed, type, payload);
     }
 
     @Override

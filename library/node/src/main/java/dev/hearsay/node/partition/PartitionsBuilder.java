@@ -202,8 +202,7 @@ final class PartitionsBuilder implements Partitions.Builder {
         KeyHandler<Q, CompletionStage<R>> intercepted = handler instanceof QueuingHandler
                 ? handler
                 : request -> interception.handle(type.name(), request, () -> handler.handle(request));
-        BiConsumer<String, Throwable> onFailure = (from, failure) -> context
-                .feature(Requests.class)
+        BiConsumer<String, Throwable> onFailure = (from, failure) -> context.feature(Requests.class)
                 .onCarriedHandlerFailed("request '" + type.name() + "' to " + new Subject(name), from, failure);
         if (handlers.putIfAbsent(type.name(), new KeyCall.Handler<>(type, intercepted, onFailure)) != null) {
             throw new IllegalArgumentException("'" + type.name() + "' already has a handler: each name must have one");

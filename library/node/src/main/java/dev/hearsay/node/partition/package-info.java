@@ -7,4 +7,3 @@
 package dev.hearsay.node.partition;
 
 import org.jspecify.annotations.NullMarked;
-

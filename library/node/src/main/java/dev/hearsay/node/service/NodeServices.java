@@ -127,7 +127,7 @@ public final class NodeServices implements Services, HandsOver {
 
     @Override
     public void onTurnEnd() {
-        catalog.refresh( presence.possibleSplit());
+        catalog.refresh(presence.possibleSplit());
         registry.confirm(context.name());
         if (lastKnown == null && !presence.possibleSplit().members().isEmpty()) {
             lastKnown = new LastKnownFetch(context, catalog, this::awaited, this::onTurnEnd);

@@ -351,10 +351,7 @@ public final class Registry {
     }
 
     void criticalTooLong(CheckState state) {
-        log.warn(
-                "service '{}' is deregistered: check '{}' was critical for too long",
-                state.serviceId(),
-                state.id());
+        log.warn("service '{}' is deregistered: check '{}' was critical for too long", state.serviceId(), state.id());
         commit(state.serviceId(), Offer.NONE);
         announce(state.serviceId());
     }

@@ -75,7 +75,8 @@ final class Stages {
         this.context = context;
         this.features = features;
         this.intent = intent;
-        this.sequence = new Sequence(context.loop(), intent, stage -> row(stage).action.apply(this));
+        this.sequence =
+                new Sequence(context.loop(), intent, stage -> row(stage).action.apply(this));
         this.timeline = sequence.timeline();
         this.servers = servers;
         this.work = context.callbacks().work();

@@ -145,7 +145,8 @@ final class StateHandoffStep {
                         statesOfOthers(),
                         absent,
                         absent && othersHaveEverything(),
-                        arrival.hasMissedCluster() || !arrival.joins().rounds().unjoined().isEmpty(),
+                        arrival.hasMissedCluster()
+                                || !arrival.joins().rounds().unjoined().isEmpty(),
                         areManyAlive()));
     }
 

@@ -47,8 +47,7 @@ public final class SharedTypes {
     private SharedTypes() {}
 
     /** A shared map with values of a type. */
-    record TypedMap<V>(NodeSharedState state, StateWriter writer, String name, Codec<V> codec)
-            implements SharedMap<V> {
+    record TypedMap<V>(NodeSharedState state, StateWriter writer, String name, Codec<V> codec) implements SharedMap<V> {
         TypedMap {
             requireNonNull(name, "name is null");
             requireNonNull(codec, "codec is null");
@@ -147,8 +146,7 @@ public final class SharedTypes {
     }
 
     /** A shared set with elements of a type. */
-    record TypedSet<E>(NodeSharedState state, StateWriter writer, String name, Codec<E> codec)
-            implements SharedSet<E> {
+    record TypedSet<E>(NodeSharedState state, StateWriter writer, String name, Codec<E> codec) implements SharedSet<E> {
         TypedSet {
             requireNonNull(name, "name is null");
             requireNonNull(codec, "codec is null");

@@ -251,9 +251,15 @@ class SignsOfAClusterTest implements OneSeed {
         return Stream.of(
                 new Beside("nothing, or pods without an address", false, d -> d.after(150)),
                 new Beside("a pod waits behind a firewall", true, SignsOfAClusterTest::waitingPod),
-                new Beside("two pods wait there", true, d -> waitingPod(d.isolate(1, 2).start(2, PODS))),
+                new Beside(
+                        "two pods wait there",
+                        true,
+                        d -> waitingPod(d.isolate(1, 2).start(2, PODS))),
                 new Beside("a pod waits there beside a crashing one", true, d -> waitingPod(crashingPod(d))),
-                new Beside("the waiting pod is rolled back", false, d -> waitingPod(d).kill(1)),
+                new Beside(
+                        "the waiting pod is rolled back",
+                        false,
+                        d -> waitingPod(d).kill(1)),
                 new Beside("a pod keeps crashing", false, d -> crashingPod(d).after(150)),
                 new Beside(
                         "a crashing pod is deleted, and DNS lags",
