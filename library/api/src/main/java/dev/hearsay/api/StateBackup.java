@@ -85,10 +85,11 @@ public interface StateBackup {
      *
      * @return completes when this member has all entries, in its state store too; the others get them as they get any write. If writing
      *     stops halfway, it fails with {@link IOException}, or with {@link IllegalStateException} if the member closes. It is safe to repeat the import then. Cancelling it stops the import.
-     *     It also fails with {@link IOException}, after writing everything, if counters were cleared and may be inexact. The message names them
+     *     It also fails with {@link IOException}, after writing everything, if counters were cleared and may be inexact. The message names them.
+     *     It fails with {@link IllegalStateException}, and writes nothing, if this member is cut off and so refuses to write to a map
      * @throws InvalidBackup if the backup is cut off, damaged or foreign
      * @throws IllegalStateException if it exceeds this member's limits, another import is running here, or this member
-     *     does not have its cluster's data yet. Also if it is cut off, and so refuses to write to a map
+     *     does not have its cluster's data yet
      */
     CompletableFuture<Imported> importFrom(InputStream in, Existing existing) throws IOException;
 

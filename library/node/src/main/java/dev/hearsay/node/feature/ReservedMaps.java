@@ -2,6 +2,7 @@ package dev.hearsay.node.feature;
 
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
+import dev.hearsay.core.state.merge.Merging;
 
 /** The maps that features keep to themselves. A handoff carries them, but they are not listed, watched or counted as data. */
 public final class ReservedMaps {
@@ -9,7 +10,7 @@ public final class ReservedMaps {
     public static final String TOPIC_ENDS = "hearsay.topic-ends";
 
     /** The exports and imports that the state has seen, by which an export knows whether it may replace a backup. */
-    public static final String HISTORY = "hearsay.history";
+    public static final String HISTORY = Merging.HISTORY;
 
     private ReservedMaps() {}
 

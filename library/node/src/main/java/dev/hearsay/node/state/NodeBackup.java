@@ -29,10 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -90,7 +88,7 @@ final class NodeBackup implements StateBackup, StateImport.Target {
             context.lifecycle().reads().check();
         }
         checkReady();
-        if (!forced && isCutOff() && !isLastMember()) {
+        if (!forced && isCutOff() && !state.isLastMember()) {
             throw new BackupNotNow(
                     "this member is cut off from its cluster, so its state may be empty or stale: export from another member, or force the export");
         }
@@ -157,10 +155,6 @@ final class NodeBackup implements StateBackup, StateImport.Target {
         }
         // What an import keeps and replaces depends on the existing data.
         context.lifecycle().reads().check();
-        if (isCutOff() && holdsOnLoop(writer::isCutOff)) {
-            throw new BackupNotNow("this member is cut off from its cluster, so an import would later replace what the"
-                    + " others have written: try again later, or import at another member");
-        }
         if (!importing.compareAndSet(false, true)) {
             throw new BackupNotNow("another import is running on this member: try again when it has ended");
         }
@@ -198,21 +192,6 @@ final class NodeBackup implements StateBackup, StateImport.Target {
 
     private boolean isCutOff() {
         return context.isApart() || context.loop().conditions().has(ConditionKind.CUT_OFF);
-    }
-
-    private boolean isLastMember() {
-        return state.hasMetCluster() && holdsOnLoop(() -> state.confirmations().haveAllOthersEnded());
-    }
-
-    /** Waits for the loop to test the condition between two turns. Returns false if the member closes first. */
-    private boolean holdsOnLoop(BooleanSupplier condition) {
-        CompletableFuture<Boolean> answer = context.promises().make();
-        context.loop().command(() -> context.promises().complete(answer, condition.getAsBoolean()));
-        try {
-            return answer.join();
-        } catch (CompletionException closed) {
-            return false;
-        }
     }
 
     private void checkReady() {
@@ -256,6 +235,11 @@ final class NodeBackup implements StateBackup, StateImport.Target {
             if (cause instanceof UnconfirmedWriteException) {
                 unconfirmed = cause;
                 return CompletableFuture.completedFuture(0);
+            }
+            if (cause instanceof CutOffException) {
+                return CompletableFuture.failedFuture(new BackupNotNow("this member is cut off from its cluster, so an"
+                        + " import would later replace what the others have written: try again later, or import at"
+                        + " another member"));
             }
             if (!(cause instanceof StateOverrun || cause instanceof StoreOverrun)) {
                 return CompletableFuture.failedFuture(cause);

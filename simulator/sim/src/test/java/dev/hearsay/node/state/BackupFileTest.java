@@ -352,6 +352,17 @@ class BackupFileTest implements OneSeed {
     }
 
     @Test
+    void fullStateRecordsItsExport() throws IOException {
+        start(SimulatedClusters.of(2).state(StateConfig.DEFAULTS.with(limits -> limits.maxEntries = 10)));
+        put("c", "d", "e", "f", "g", "h", "i", "j");
+        export(file(), "now");
+        put("a");
+        assertEquals(10, backup().exportTo(file()));
+        put("b");
+        settle(backup().importFrom(file()));
+    }
+
+    @Test
     void truncatedBackupIsProtectedButAnotherFileIsNot() throws IOException {
         start(SimulatedClusters.of(1));
         export(file(), "now");

@@ -104,7 +104,7 @@ class CutOffWritesTest implements OneSeed {
         pool.isolate(0).run(ofSeconds(seconds));
         map(at(1)).put("ann", "milk").join();
 
-        assertThrows(BackupNotNow.class, () -> restore(at(0), backup).join());
+        assertRefused(restore(at(0), backup));
         pool.heal().run(ofMinutes(1));
         assertEquals("milk", map(at(0)).get("ann"));
 

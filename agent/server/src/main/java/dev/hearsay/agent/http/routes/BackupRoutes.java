@@ -73,6 +73,9 @@ final class BackupRoutes {
             // No time limit: a large import takes minutes, and the rate of the shared state guarantees progress.
             imported = start(call).join();
         } catch (CompletionException e) {
+            if (e.getCause() instanceof BackupNotNow why) {
+                throw unavailable(why);
+            }
             if (e.getCause() instanceof IOException stopped && stopped.getCause() instanceof NodeLeavingException) {
                 throw new Problem(503, "shutting_down", Call.refusal(e));
             }

@@ -39,6 +39,9 @@ public final class Merging {
         REFUSED
     }
 
+    /** The map in which a cluster records its backups. It has few entries, and may use the reserve of facts. */
+    public static final String HISTORY = "hearsay.history";
+
     /** No clock shows this stamp, two million years from now. Below it, a rank cannot overflow. */
     static final long MAX_STAMP = Long.MAX_VALUE / 2;
 
@@ -236,7 +239,7 @@ public final class Merging {
             return exceeds(entry, known, ofApplication ? FACTS_PERCENT : OWN_FACTS_PERCENT, 0, 0);
         }
         // A tombstone can be a few bytes larger than the version that it deletes.
-        if (entry.deleted() && known != null) {
+        if ((entry.deleted() && known != null) || entry.id().collection().equals(HISTORY)) {
             return exceeds(entry, known, FACTS_PERCENT, 0, 0);
         }
         return own

@@ -153,6 +153,10 @@ public final class StateImport {
     }
 
     private void fail(CompletableFuture<Imported> result, Throwable cause) {
+        if (cause instanceof BackupNotNow && written == 0) {
+            result.completeExceptionally(cause);
+            return;
+        }
         boolean passes =
                 HearsayFailure.of(cause).map(HearsayFailure::retryMayHelp).orElse(true);
         result.completeExceptionally(new HearsayIOException(
@@ -221,9 +225,11 @@ public final class StateImport {
             inexact.addAll(plan.inexact());
             for (Entry entry : plan.written()) {
                 Entry known = state.get(entry.id());
+                long growth = entry.bytes() - (known == null ? 0L : known.bytes());
                 entries += known == null ? 1 : 0;
-                bytes += entry.bytes() - (known == null ? 0 : known.bytes());
-                checkLimits(entries, bytes);
+                bytes += growth;
+                // A full state may be above its limits, and still takes what does not make it larger.
+                checkLimits(known == null ? entries : 0, growth > 0 ? bytes : 0);
             }
         }
     }

@@ -1,28 +1,39 @@
 package dev.hearsay.node.state.confirm;
 
+import dev.hearsay.api.message.Request;
+import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.Onward;
 import dev.hearsay.node.feature.FeatureContext;
-import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.state.confirm.Quorum.Demand;
 import dev.hearsay.node.state.store.StoreWatch;
 import dev.hearsay.node.state.transfer.LocalReplica;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs rounds that bring entries to a {@link Quorum}, for confirmed writes and for cooldowns. A {@link Tally} decides whom a
  * round asks, and the {@link EntryExchange} carries the requests. On the loop.
+ *
+ * <p>If all members are slow, asking more of them would only add to their load. So a round's patience follows the
+ * <i>quickest</i> of the members' recent answers, provided that there are two to compare. One slow member thus teaches nothing.
  */
 public final class Confirmations {
+    /** A constant, so that a start need not load this class. */
+    public static final String REQUEST_NAME = "hearsay.confirm";
+
+    static final RequestType<byte[], byte[]> REQUEST = RequestType.of(REQUEST_NAME).withTimeout(Duration.ofSeconds(10));
+
     /** How often waiting rounds look at the time and the member list. */
     private static final long TICK_NANOS = Tally.PATIENCE_NANOS / 5;
 
@@ -34,27 +45,26 @@ public final class Confirmations {
     /** Leaves a second member half of a write's timeout. */
     private static final long MAX_SLOWNESS_NANOS = 5_000_000_000L;
 
-    /** Halves the learned slowness in about 2 s. A guess. */
-    private static final int FADE_TICKS = 64;
+    /** For how long, and of how many members, an answer counts as recent. Guesses. */
+    private static final long RECENT_NANOS = 10_000_000_000L;
+
+    private static final int MAX_ANSWERS = 8;
+
+    /** When a member's last confirmation came, and how long it took beyond the time of its transfer. */
+    private record Answer(long at, long delayNanos) {}
 
     private final EntryExchange exchange;
     private final FeatureContext context;
     private final BooleanSupplier holdsLease;
     private final Set<Round> rounds = new LinkedHashSet<>();
 
-    /** The live members that were late, and have not confirmed promptly, or before all others, since. */
+    /** The live members that were late, and have not confirmed in time since. */
     private final Set<String> late = new LinkedHashSet<>();
 
     /** The bytes of the open rounds' entries. */
     private long openBytes;
 
-    /** How long even the quickest member takes to confirm. It fades, so that a member which has recovered is found. */
-    private long quickestNanos;
-
-    /** Identifies the members among whom that is learned, and since when. A new member may be quicker. */
-    private long learnsAmong;
-
-    private long learnsSince;
+    private final Map<String, Answer> answers = new LinkedHashMap<>();
 
     /** When a round last found the timeouts of writes suspended, or else when this object was made. */
     private long suspendedAt;
@@ -75,11 +85,9 @@ public final class Confirmations {
         this.suspendedAt = context.loop().nanoTime();
     }
 
-    /** Lets the member confirm the entries of other members. */
-    public static void answer(Requests requests, Supplier<Confirmations> confirmations) {
-        requests.register(
-                EntryExchange.REQUEST,
-                request -> confirmations.get().exchange.onRequest(request.from(), request.payload()));
+    /** Confirms the entries of another member. */
+    public CompletableFuture<byte[]> onRequest(Request<byte[]> request) {
+        return exchange.onRequest(request.from(), request.payload());
     }
 
     /**
@@ -111,7 +119,7 @@ public final class Confirmations {
     }
 
     /** Returns whether no member answers, and a write would therefore fail for want of a second copy. Not within a turn. */
-    boolean isCutOff(Quorum quorum) {
+    public boolean isCutOff(Quorum quorum) {
         Duration alone = context.loop().conditions().age(ConditionKind.CUT_OFF);
         // The first dials need a moment. The quorums that await members let the survivor of a pair go on.
         return alone != null
@@ -122,7 +130,7 @@ public final class Confirmations {
 
     /** Returns whether every other member that shares state has left, or is known to have ended. Not within a turn. */
     public boolean haveAllOthersEnded() {
-        return exchange.confirmers().others().isEmpty() && exchange.silentMembers(EntryExchange.MAX_DIALS) == 0;
+        return exchange.confirmers().others().isEmpty() && exchange.silentMembers(0) == 0;
     }
 
     private void start(Round round) {
@@ -141,12 +149,7 @@ public final class Confirmations {
 
     private void onTick() {
         ticking = false;
-        quickestNanos = rounds.isEmpty() ? 0 : quickestNanos - quickestNanos / FADE_TICKS;
-        if (learnsAmong != exchange.confirmers().digest) {
-            learnsAmong = exchange.confirmers().digest;
-            learnsSince = context.loop().nanoTime();
-            quickestNanos = 0;
-        }
+        answers.values().removeIf(answer -> context.loop().nanoTime() - answer.at > RECENT_NANOS);
         late.removeIf(member -> !exchange.confirmers().canAsk(member));
         List.copyOf(rounds).forEach(Round::advance);
         scheduleTick();
@@ -295,27 +298,23 @@ public final class Confirmations {
             }
         }
 
-        /**
-         * A slow member must not teach the writer to wait for it. So a late reply counts only if it is the round's first, and
-         * raises the patience only if it is very late although others were asked too.
-         */
         private void onConfirmed(String member, long nanos) {
-            if (!confirmed || nanos < Tally.PATIENCE_NANOS + transferNanos) {
-                late.remove(member);
+            if (answers.size() < MAX_ANSWERS || answers.containsKey(member)) {
+                answers.put(member, new Answer(context.loop().nanoTime(), Math.max(0, nanos - transferNanos)));
             }
-            if (!confirmed) {
-                boolean allAreSlow = asked > 1
-                        && nanos > 2 * (Tally.PATIENCE_NANOS + transferNanos)
-                        && nanos <= context.loop().nanoTime() - learnsSince;
-                quickestNanos = allAreSlow ? nanos : Math.min(nanos, quickestNanos);
+            if (nanos < Tally.PATIENCE_NANOS + slownessNanos()) {
+                late.remove(member);
             }
             confirmed = true;
         }
 
-        /** On a full link, asking a second member would only add to the queue. */
         @Override
         public long slownessNanos() {
-            return Math.max(transferNanos, Math.min(MAX_SLOWNESS_NANOS, 3 * quickestNanos));
+            long quickest = answers.size() < 2 ? 0 : MAX_SLOWNESS_NANOS;
+            for (Answer answer : answers.values()) {
+                quickest = Math.min(quickest, answer.delayNanos);
+            }
+            return Math.min(MAX_SLOWNESS_NANOS, transferNanos + 3 * quickest);
         }
 
         @Override

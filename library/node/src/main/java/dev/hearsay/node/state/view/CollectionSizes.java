@@ -82,7 +82,7 @@ public final class CollectionSizes {
         Entry subject = change.after() == null ? change.before() : change.after();
         long before = end(change.before());
         long after = end(change.after());
-        if (subject == null || before == after || !counts(subject.id().kind())) {
+        if (subject == null || before == after || !StateKind.isData(subject.id().kind())) {
             return this;
         }
         EntryId id = subject.id();
@@ -106,10 +106,6 @@ public final class CollectionSizes {
         }
         TreePSet<End> others = firstEnds.minus(new End(before, collection));
         return after == NEVER ? others : others.plus(new End(after, collection));
-    }
-
-    private static boolean counts(int kind) {
-        return kind >= StateKind.MAP && kind <= StateKind.REGISTER;
     }
 
     /** Returns when the other owners' entries of a key end. A key lasts as long as any of them. */
