@@ -1,6 +1,7 @@
 package dev.hearsay.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Logger;
@@ -15,6 +16,7 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateOverrun;
+import java.io.OutputStream;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -167,6 +170,28 @@ class StateLimitsTest {
 
         assertEquals(20, map(again).size());
         awaitWarning("member 'b': has no room for 'k");
+    }
+
+    @Test
+    void exportWarnsOnlyAtAMemberThatHasRefusedValues() throws Exception {
+        Cluster large = nodes.start("a");
+        Cluster small = nodes.start(Nodes.builder("b").state(StateConfig.DEFAULTS.with(each -> each.maxEntries = 10)));
+        Nodes.join(small, large);
+        fill(large, 20, 1);
+        awaitWarning("member 'b': has no room for 'k");
+
+        assertEquals(20, export(large));
+        assertFalse(warnings.stream().anyMatch(line -> line.contains("may be incomplete")));
+        awaitWarning("member 'b' has exported " + export(small) + " entries, but the backup may be incomplete");
+    }
+
+    private static long export(Cluster node) {
+        AtomicLong entries = new AtomicLong();
+        Await.until("a pause between fetches", Duration.ofSeconds(20), () -> {
+            entries.set(node.state().backup().exportTo(OutputStream.nullOutputStream()));
+            return true;
+        });
+        return entries.get();
     }
 
     @Test
