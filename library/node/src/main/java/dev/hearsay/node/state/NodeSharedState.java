@@ -186,7 +186,8 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     public static void answer(FeatureContext context, Requests requests) {
         requests.register(
                 RequestType.of(Confirmations.REQUEST_NAME),
-                request -> context.feature(NodeSharedState.class).confirmations().onRequest(request));
+                request ->
+                        context.feature(NodeSharedState.class).confirmations().onRequest(request));
         requests.register(
                 RequestType.of(RoomLedger.REQUEST_NAME),
                 request -> context.feature(NodeSharedState.class).onRoomRequest(request));

@@ -247,7 +247,8 @@ public final class StateWriter {
             case Write.MapRemove remove -> isOfMap(EntryId.first(StateKind.MAP, remove.map()));
             case Write.Delete delete -> isOfMap(delete.version().id());
             // An import replaces values of any type.
-            case Write.Restore batch -> !ReservedMaps.contains(batch.entries().getFirst().id());
+            case Write.Restore batch ->
+                !ReservedMaps.contains(batch.entries().getFirst().id());
             default -> false;
         };
     }
@@ -343,7 +344,8 @@ public final class StateWriter {
             if (context.loop().stopped()) {
                 return true;
             }
-            boolean cutOff = !changed && confirmation != null && state.confirmations().isCutOff(confirmation.quorum());
+            boolean cutOff =
+                    !changed && confirmation != null && state.confirmations().isCutOff(confirmation.quorum());
             if (!context.promises().attempt(promise, (node, now, out) -> applyOrRefuse(node, cutOff, now, out))) {
                 return true;
             }
@@ -434,7 +436,8 @@ public final class StateWriter {
             }
             List<Entry> unspread = confirmation == null || problem != null ? null : new ArrayList<>();
             boolean[] admitted = {true};
-            Predicate<List<Entry>> credit = entries -> admitted[0] = state.credit().admits(entries, core, now, out);
+            Predicate<List<Entry>> credit =
+                    entries -> admitted[0] = state.credit().admits(entries, core, now, out);
             int applied = 0;
             for (Write write : rest) {
                 if (cutOff && changesMap(write)) {

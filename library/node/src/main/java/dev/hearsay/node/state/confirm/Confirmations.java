@@ -32,7 +32,8 @@ public final class Confirmations {
     /** A constant, so that a start need not load this class. */
     public static final String REQUEST_NAME = "hearsay.confirm";
 
-    static final RequestType<byte[], byte[]> REQUEST = RequestType.of(REQUEST_NAME).withTimeout(Duration.ofSeconds(10));
+    static final RequestType<byte[], byte[]> REQUEST =
+            RequestType.of(REQUEST_NAME).withTimeout(Duration.ofSeconds(10));
 
     /** How often waiting rounds look at the time and the member list. */
     private static final long TICK_NANOS = Tally.PATIENCE_NANOS / 5;

@@ -26,7 +26,8 @@ public final class RoomLedger {
     public static final String REQUEST_NAME = "hearsay.room";
 
     /** A reply waits while the ledger settles. */
-    static final RequestType<byte[], byte[]> REQUEST = RequestType.of(REQUEST_NAME).withTimeout(Duration.ofSeconds(30));
+    static final RequestType<byte[], byte[]> REQUEST =
+            RequestType.of(REQUEST_NAME).withTimeout(Duration.ofSeconds(30));
 
     /** How long a member may spend an advance: a few round trips between continents. */
     static final long ADVANCE_NANOS = 1_000_000_000;
@@ -89,14 +90,19 @@ public final class RoomLedger {
         while (!settling && !open.isEmpty()) {
             RoomRequest request = open.element().request;
             StateVitals size = state.core().vitals();
-            Room free = request.limit().minus(new Room(size.entries(), size.bytes())).minus(expected);
+            Room free = request.limit()
+                    .minus(new Room(size.entries(), size.bytes()))
+                    .minus(expected);
             if (request.needed().fitsInto(free)) {
                 grant(open.remove(), request.wantsAdvance() ? free.minus(request.needed()) : Room.NONE);
             } else if (writers.isEmpty()) {
                 open.remove().reply.accept(null);
             } else {
                 settling = true;
-                context.loop().schedule(this::settle, Math.max(0, advancesEndAt - context.loop().nanoTime()));
+                context.loop()
+                        .schedule(
+                                this::settle,
+                                Math.max(0, advancesEndAt - context.loop().nanoTime()));
             }
         }
     }

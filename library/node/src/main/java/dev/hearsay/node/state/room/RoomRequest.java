@@ -28,7 +28,9 @@ record RoomRequest(Room spent, Room needed, Room limit, boolean wantsAdvance) {
 
     /** A refusal, for which null stands, is empty. */
     static byte[] encodeGrant(@Nullable Room grant) {
-        return grant == null ? new byte[0] : new BinaryWriter().i64(grant.entries(), grant.bytes()).toArray();
+        return grant == null
+                ? new byte[0]
+                : new BinaryWriter().i64(grant.entries(), grant.bytes()).toArray();
     }
 
     static @Nullable Room decodeGrant(byte[] bytes) {
