@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.Hearsay;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,8 +32,17 @@ class FirstMemberTest {
         }
     }
 
+    /** A first timer is due at a random time, and may load classes too. So the leanest of three starts counts. */
     @BeforeAll
-    static void startOne(@TempDir Path folder) throws Exception {
+    static void startThree(@TempDir Path folder) throws Exception {
+        loaded = Stream.of(start(folder), start(folder), start(folder))
+                .min(Comparator.comparingLong(names -> names.stream()
+                        .filter(name -> name.startsWith("dev.hearsay."))
+                        .count()))
+                .orElseThrow();
+    }
+
+    private static List<String> start(Path folder) throws Exception {
         Path output = folder.resolve("output");
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -51,7 +62,7 @@ class FirstMemberTest {
         } finally {
             process.destroyForcibly();
         }
-        loaded = Files.readAllLines(folder.resolve("classes")).stream()
+        return Files.readAllLines(folder.resolve("classes")).stream()
                 .map(line -> line.split(" ", 2)[0])
                 .toList();
     }
@@ -77,7 +88,7 @@ class FirstMemberTest {
     @Test
     void theNumberOfOurClassesAndLambdasIsBounded() {
         int ours = matching("dev.hearsay.").size();
-        assertTrue(ours <= 610, ours + " are loaded");
+        assertTrue(ours <= 609, ours + " are loaded");
     }
 
     private static List<String> matching(String prefix) {
