@@ -41,6 +41,8 @@ class CallLimiterRuleTest {
             NodeLifecycle.ready NodeLeases.ready LivePartitions.loaded LoopTime.after
             NodeCooldowns.confirm Joins.join NodePool.isGone NodeConditions.examinePool
             NodeJobOffers.isLeftToAnother
+            # This blocks its caller until the loop has answered, so no thread can pile it up.
+            NodeBackup.isLastMember
             # This posts once until the loop has answered.
             NodeServices.refuseWhileAwaiting
             """;

@@ -108,11 +108,6 @@ public final class CallLimiter {
         return true;
     }
 
-    /** Counts a call again that has reached the loop, and has to wait there. */
-    public void reenter(Kind kind, long contentBytes) {
-        bytes[kind.ordinal()].addAndGet(counted(kind, contentBytes));
-    }
-
     /** Ends the count of a call, or of several whose kind has no overhead. */
     public void leave(Kind kind, long contentBytes) {
         bytes[kind.ordinal()].addAndGet(-counted(kind, contentBytes));

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -88,7 +89,7 @@ final class NodeBackup implements StateBackup, StateImport.Target {
             context.lifecycle().reads().check();
         }
         checkReady();
-        if (!forced && isCutOff() && !state.isLastMember()) {
+        if (!forced && isCutOff() && !isLastMember()) {
             throw new BackupNotNow(
                     "this member is cut off from its cluster, so its state may be empty or stale: export from another member, or force the export");
         }
@@ -192,6 +193,22 @@ final class NodeBackup implements StateBackup, StateImport.Target {
 
     private boolean isCutOff() {
         return context.isApart() || context.loop().conditions().has(ConditionKind.CUT_OFF);
+    }
+
+    /** Waits for the loop to answer between two turns. Returns false if the member closes first. */
+    private boolean isLastMember() {
+        if (!state.hasMetCluster()) {
+            return false;
+        }
+        CompletableFuture<Boolean> answer = context.promises().make();
+        context.loop()
+                .command(() -> context.promises()
+                        .complete(answer, state.confirmations().haveAllOthersEnded()));
+        try {
+            return answer.join();
+        } catch (CompletionException closed) {
+            return false;
+        }
     }
 
     private void checkReady() {

@@ -10,8 +10,6 @@ import dev.hearsay.api.State;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
 import dev.hearsay.api.internal.LocalState;
-import dev.hearsay.api.message.Request;
-import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Outbox;
@@ -38,8 +36,6 @@ import dev.hearsay.node.runtime.HeapBudget;
 import dev.hearsay.node.state.confirm.ConfirmQueue;
 import dev.hearsay.node.state.confirm.Confirmation;
 import dev.hearsay.node.state.confirm.Confirmations;
-import dev.hearsay.node.state.room.RoomCredit;
-import dev.hearsay.node.state.room.RoomLedger;
 import dev.hearsay.node.state.store.StateLog;
 import dev.hearsay.node.state.store.StateOrigin;
 import dev.hearsay.node.state.store.StateStore;
@@ -73,9 +69,6 @@ import org.jspecify.annotations.Nullable;
  * goes to the core on the loop, and completes when the store has it.
  */
 public final class NodeSharedState implements Feature, LocalReplica, LocalState, MapFeed {
-    /** How often a member that has lost its partners looks whether they have all ended. */
-    private static final long REVIEW_NANOS = 1_000_000_000;
-
     private final FeatureContext context;
     private final HeapBudget budget;
     private final StateConfig config;
@@ -107,8 +100,6 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
 
     private @Nullable Confirmations confirmations;
     private @Nullable ConfirmQueue confirmQueue;
-    private @Nullable RoomCredit credit;
-    private @Nullable RoomLedger ledger;
     private @Nullable Tickets tickets;
     private @Nullable AbsentReplicas absent;
     private @Nullable BooleanSupplier holdsLease;
@@ -116,15 +107,13 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     /** Made at the first refusal, and read on any thread. */
     private volatile @Nullable RefusedValues refused;
 
+    /** Made with the writer, on any thread. */
+    private volatile @Nullable RoomShare share;
+
     private boolean arriving = true;
 
     /** Whether this process has ever shared its state with another member. */
-    private boolean hadPartners;
-
-    /** Read on any thread. */
-    private volatile boolean lastMember;
-
-    private boolean reviewsOthers;
+    private volatile boolean hadPartners;
 
     private boolean changed;
 
@@ -182,15 +171,10 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
         return core.lineage();
     }
 
-    /** Lets the member confirm the writes and cooldowns of other members, grant them room, and keep their tickets. */
+    /** Lets the member confirm the writes and cooldowns of other members, and keep their tickets. */
     public static void answer(FeatureContext context, Requests requests) {
-        requests.register(
-                RequestType.of(Confirmations.REQUEST_NAME),
-                request ->
-                        context.feature(NodeSharedState.class).confirmations().onRequest(request));
-        requests.register(
-                RequestType.of(RoomLedger.REQUEST_NAME),
-                request -> context.feature(NodeSharedState.class).onRoomRequest(request));
+        Confirmations.answer(
+                requests, () -> context.feature(NodeSharedState.class).confirmations());
         Tickets.answer(requests, () -> context.feature(NodeSharedState.class).tickets());
     }
 
@@ -216,29 +200,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
         return tickets;
     }
 
-    RoomCredit credit() {
-        if (credit == null) {
-            credit = new RoomCredit(context, this::ledger);
-        }
-        return credit;
-    }
-
-    private RoomLedger ledger() {
-        if (ledger == null) {
-            ledger = new RoomLedger(context, this);
-        }
-        return ledger;
-    }
-
-    private CompletableFuture<byte[]> onRoomRequest(Request<byte[]> request) {
-        if (isIncomplete()) {
-            // A member with lower limits would expect the others' writes in vain, and hold them up.
-            ledger = null;
-        }
-        return ledger().onRequest(request.from(), request.payload());
-    }
-
-    ConfirmQueue confirmQueue() {
+    private ConfirmQueue confirmQueue() {
         if (confirmQueue == null) {
             confirmQueue = new ConfirmQueue(context, core, confirmations());
         }
@@ -258,6 +220,10 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
                 context.loop().command(confirmations()::onAlone);
             }
         }
+    }
+
+    private void compareWithAny() {
+        context.loop().turn((node, now, out) -> core.compareWithAny(now, out));
     }
 
     private AbsentReplicas absent() {
@@ -309,6 +275,9 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
             watchers.onProgress(progress);
         } else if (event instanceof Event.StateSynced synced) {
             sync.onSynced();
+            if (share != null) {
+                share.onSynced();
+            }
             if (refused != null) {
                 refused.onCaughtUp(core);
             }
@@ -349,8 +318,8 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
             if (storeWatch != null && after != null) {
                 storeWatch.onChanged(after.bytes());
             }
-            if (ledger != null && after != null) {
-                ledger.onPut(after, change.before());
+            if (share != null && after != null) {
+                share.onPut(change.before(), after, after.writer() == core.replica());
             }
             countDelay(change.before(), after);
         }
@@ -439,6 +408,9 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
     public CompletableFuture<Void> stop() {
         // These writes have taken place, and must not fail with the node.
         pace.release(0);
+        if (share != null) {
+            share.release();
+        }
         watchers.stop();
         return store == null ? CompletableFuture.completedFuture(null) : store.close();
     }
@@ -462,22 +434,13 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
             pace.release(core.backlog());
             replication.onTurnEnd(core);
             followArrival();
-            boolean alone = !core.hasPartners();
-            hadPartners |= !alone;
-            lastMember &= alone;
-            if (alone && hadPartners && !reviewsOthers) {
-                reviewsOthers = true;
-                context.loop().schedule(this::reviewOthers, REVIEW_NANOS);
+            if (!hadPartners && core.hasPartners()) {
+                hadPartners = true;
             }
-            if (alone && refused != null) {
+            if (refused != null && refused.any() && !core.hasPartners()) {
                 refused.onCaughtUp(core);
             }
         }
-    }
-
-    private void reviewOthers() {
-        lastMember = !context.loop().stopped() && confirmations().haveAllOthersEnded();
-        reviewsOthers = false;
     }
 
     @Override
@@ -517,7 +480,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
 
     /** Returns the writer whose writes wait for the confirmation. */
     public StateWriter writer(Confirmation confirmation) {
-        return new StateWriter(writer(), confirmation);
+        return writer().confirming(new StateWriter.Confirmer(confirmation, this::confirmQueue));
     }
 
     @Override
@@ -575,9 +538,9 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
         return versions;
     }
 
-    /** Returns whether the member has arrived, has met others that share state, and has seen them all end. Any thread. */
-    boolean isLastMember() {
-        return lastMember && context.lifecycle().hasArrived();
+    /** Returns whether the member has arrived, and has met another one that shares state. Any thread. */
+    boolean hasMetCluster() {
+        return hadPartners && context.lifecycle().hasArrived();
     }
 
     /** Returns whether the member lacks values that it has refused for want of room. Any thread. */
@@ -730,7 +693,8 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
 
     public synchronized StateWriter writer() {
         if (writer == null) {
-            writer = new StateWriter(context, this, storeWatch, pace);
+            share = new RoomShare(context.loop(), config, this::compareWithAny);
+            writer = new StateWriter(context, storeWatch, pace, share);
         }
         return writer;
     }

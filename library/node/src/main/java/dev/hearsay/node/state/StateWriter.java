@@ -29,9 +29,9 @@ import dev.hearsay.node.feature.ReservedMaps;
 import dev.hearsay.node.runtime.BufferPool;
 import dev.hearsay.node.runtime.CallLimiter;
 import dev.hearsay.node.runtime.HeapBudget;
+import dev.hearsay.node.state.confirm.ConfirmQueue;
 import dev.hearsay.node.state.confirm.Confirmation;
 import dev.hearsay.node.state.confirm.Confirmations;
-import dev.hearsay.node.state.room.RoomCredit;
 import dev.hearsay.node.state.store.StateStore;
 import dev.hearsay.node.state.store.StoreWatch;
 import dev.hearsay.node.state.view.KeyText;
@@ -49,8 +49,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the application's writes to the core. Each is applied when the {@link RoomCredit} allows. It completes when the
- * store has it, the {@link WritePace} allows, and other members have given it this writer's {@link Confirmation}.
+ * Takes the application's writes to the core. Each completes when the store has it, the {@link WritePace} and the
+ * {@link RoomShare} allow, and, if this writer has a {@link Confirmer}, other members have confirmed it.
  */
 public final class StateWriter {
     /** A slice of many puts is one turn of the loop, and takes as much of the backlog as a long value. */
@@ -70,38 +70,65 @@ public final class StateWriter {
         @Nullable T of(List<Entry> entries, SharedState state, long now);
     }
 
+    /** Has other members confirm entries. On the loop. */
+    record Confirmer(Confirmation confirmation, Supplier<ConfirmQueue> queue) {
+        void confirm(List<Entry> entries, boolean withheld, Confirmations.Outcome outcome) {
+            queue.get().add(confirmation, entries, withheld, outcome);
+        }
+
+        boolean isCutOff() {
+            return queue.get().isCutOff(confirmation);
+        }
+    }
+
     private final FeatureContext context;
     private final StateConfig config;
     private final @Nullable StoreWatch store;
     private final WritePace pace;
-    private final NodeSharedState state;
-    private final @Nullable Confirmation confirmation;
+    private final RoomShare share;
+    private final @Nullable Confirmer confirmer;
     private final AtomicLong unconfirmed;
 
     /** The bytes of all writes that wait for the store. */
     private final BufferPool.Account unsavedBytes;
 
-    StateWriter(FeatureContext context, NodeSharedState state, @Nullable StoreWatch store, WritePace pace) {
+    StateWriter(FeatureContext context, @Nullable StoreWatch store, WritePace pace, RoomShare share) {
+        this(
+                context,
+                store,
+                pace,
+                share,
+                null,
+                new AtomicLong(),
+                BufferPool.whole(context.loop().budget(), HeapBudget.Share.STORE));
+    }
+
+    private StateWriter(
+            FeatureContext context,
+            @Nullable StoreWatch store,
+            WritePace pace,
+            RoomShare share,
+            @Nullable Confirmer confirmer,
+            AtomicLong unconfirmed,
+            BufferPool.Account unsavedBytes) {
         this.context = context;
         this.config = context.setup().state();
         this.store = store;
         this.pace = pace;
-        this.state = state;
-        this.confirmation = null;
-        this.unconfirmed = new AtomicLong();
-        this.unsavedBytes = BufferPool.whole(context.loop().budget(), HeapBudget.Share.STORE);
+        this.share = share;
+        this.confirmer = confirmer;
+        this.unconfirmed = unconfirmed;
+        this.unsavedBytes = unsavedBytes;
     }
 
-    /** Makes a writer whose writes also wait for confirmation. */
-    StateWriter(StateWriter plain, Confirmation confirmation) {
-        this.context = plain.context;
-        this.config = plain.config;
-        this.store = plain.store;
-        this.pace = plain.pace;
-        this.state = plain.state;
-        this.confirmation = confirmation;
-        this.unconfirmed = plain.unconfirmed;
-        this.unsavedBytes = plain.unsavedBytes;
+    /** Returns a writer whose writes also wait for confirmation. */
+    StateWriter confirming(Confirmer by) {
+        return new StateWriter(context, store, pace, share, by, unconfirmed, unsavedBytes);
+    }
+
+    /** On the loop: returns whether this writer refuses to change maps, because the member is cut off. */
+    private boolean isCutOff() {
+        return confirmer != null && confirmer.isCutOff();
     }
 
     void addFigures(Map<String, Long> figures) {
@@ -145,8 +172,7 @@ public final class StateWriter {
         return post(promise -> {
             Write made = write.get();
             Call<T> call = new Call<>(List.of(List.of(made)).iterator(), result, promise);
-            // Facts have a reserve of their own, and no load holds them up.
-            return enter(made.contentBytes(), entryBytes(made), call, !(made instanceof Write.Fact));
+            return enter(made.contentBytes(), entryBytes(made), call);
         });
     }
 
@@ -162,14 +188,13 @@ public final class StateWriter {
                     SLICES_AHEAD * SLICE_BYTES,
                     all.stream().mapToLong(StateWriter::entryBytes).sum());
             return context.promises().admitUntil(promise, CallLimiter.Kind.BULK_WRITE, bytes)
-                    && enter(0, sliceBytes, call, true);
+                    && enter(0, sliceBytes, call);
         });
     }
 
     /** Clears a collection slice by slice, as {@link #putAll} fills one. */
     CompletableFuture<Void> clear(Supplier<Deletions> deletions) {
-        return post(
-                promise -> enter(0, 0, new Call<>(needingData(deletions).get(), StateWriter::nothing, promise), true));
+        return post(promise -> enter(0, 0, new Call<>(needingData(deletions).get(), StateWriter::nothing, promise)));
     }
 
     /** Marks a write whose effect or result depends on the existing data. It fails as long as a read would throw. */
@@ -183,7 +208,7 @@ public final class StateWriter {
 
     /** @param posts makes the call and posts it, and returns whether there was room */
     private <T> CompletableFuture<T> post(Predicate<CompletableFuture<T>> posts) {
-        if (confirmation != null) {
+        if (confirmer != null) {
             context.lifecycle().beginJoin();
         }
         CompletableFuture<T> promise = context.promises().makeForWrite();
@@ -206,8 +231,8 @@ public final class StateWriter {
     }
 
     /** @param entryBytes about how much of the call waits for confirmation at a time */
-    private boolean enter(long contentBytes, int entryBytes, Call<?> call, boolean inOrder) {
-        if (confirmation != null) {
+    private boolean enter(long contentBytes, int entryBytes, Call<?> call) {
+        if (confirmer != null) {
             CallLimiter limiter = context.promises().limiter();
             limiter.enterConfirmed(entryBytes);
             var _ = Promises.outcome(call.promise).handle((done, failure) -> {
@@ -215,21 +240,7 @@ public final class StateWriter {
                 return null;
             });
         }
-        Runnable start = inOrder ? () -> enqueue(call, contentBytes) : call::run;
-        return context.promises().post(CallLimiter.Kind.WRITE, contentBytes, start);
-    }
-
-    /** Runs the next slice of a call in its turn. While it waits, it counts like a call that waits for the loop. */
-    private void enqueue(Call<?> call, long contentBytes) {
-        CallLimiter limiter = context.promises().limiter();
-        limiter.reenter(CallLimiter.Kind.WRITE, contentBytes);
-        state.credit().enqueue(() -> {
-            boolean done = call.run();
-            if (done) {
-                limiter.leave(CallLimiter.Kind.WRITE, contentBytes);
-            }
-            return done;
-        });
+        return context.promises().post(CallLimiter.Kind.WRITE, contentBytes, call);
     }
 
     /** Returns the failure of a write or an update that the call limiter has refused. */
@@ -247,8 +258,7 @@ public final class StateWriter {
             case Write.MapRemove remove -> isOfMap(EntryId.first(StateKind.MAP, remove.map()));
             case Write.Delete delete -> isOfMap(delete.version().id());
             // An import replaces values of any type.
-            case Write.Restore batch ->
-                !ReservedMaps.contains(batch.entries().getFirst().id());
+            case Write.Restore batch -> batch.entries().stream().anyMatch(entry -> !ReservedMaps.contains(entry.id()));
             default -> false;
         };
     }
@@ -284,17 +294,13 @@ public final class StateWriter {
     }
 
     /**
-     * The writes of one call. Each run applies one slice, as far as the credit allows. Very many calls may wait for
-     * confirmation, so each keeps as little as it can.
+     * The writes of one call. Each run applies one slice in one turn. Very many calls may wait for confirmation, so each
+     * keeps as little as it can.
      *
      * @param <T> what the caller gets
      */
-    private final class Call<T> implements Confirmations.Outcome {
+    private final class Call<T> implements Runnable, Confirmations.Outcome {
         private Iterator<List<Write>> slices;
-
-        /** What is left of the slice that waits for credit. */
-        private List<Write> rest = List.of();
-
         private final Result<T> result;
         private final CompletableFuture<T> promise;
         private @Nullable T value;
@@ -310,6 +316,9 @@ public final class StateWriter {
 
         private long backlog;
 
+        /** Whether the last slice has exceeded this member's share of the room. */
+        private boolean pauses;
+
         /** Whether the last slice has written nothing but deletions. */
         private boolean onlyDeleted;
 
@@ -321,7 +330,7 @@ public final class StateWriter {
         /** Why a slice was not confirmed. The remaining slices are still written, so that the call is applied as a whole. */
         private volatile @Nullable String problem;
 
-        /** How many of the pace, the store and the confirmations the last slice still waits for. */
+        /** How many of the pace, the share, the store and the confirmations the last slice still waits for. */
         private int awaited;
 
         /** On the loop: how many slices wait for their confirmation. */
@@ -339,35 +348,31 @@ public final class StateWriter {
             this.promise = promise;
         }
 
-        /** Returns false if the slice has to wait for credit. */
-        boolean run() {
+        @Override
+        public void run() {
             if (context.loop().stopped()) {
-                return true;
+                return;
             }
-            boolean cutOff =
-                    !changed && confirmation != null && state.confirmations().isCutOff(confirmation.quorum());
+            boolean cutOff = !changed && isCutOff();
             if (!context.promises().attempt(promise, (node, now, out) -> applyOrRefuse(node, cutOff, now, out))) {
-                return true;
+                return;
             }
-            if (rest.isEmpty()) {
-                onApplied();
-            }
-            return rest.isEmpty();
-        }
-
-        private void onApplied() {
             if (!slices.hasNext()) {
                 slices = Collections.emptyIterator();
             } else if (work == null) {
-                RunningWork.Task task = context.callbacks().work().open(RunningWork.Kind.WRITE);
-                var _ = Promises.outcome(promise).whenComplete((done, failure) -> task.close());
-                work = task;
+                RunningWork.Task rest = context.callbacks().work().open(RunningWork.Kind.WRITE);
+                var _ = Promises.outcome(promise).whenComplete((done, failure) -> rest.close());
+                work = rest;
             }
             countAwaited(1);
             CompletableFuture<Void> paced = pace.onWritten(bytes, backlog);
-            if (confirmation != null && problem == null) {
+            if (pauses) {
+                countAwaited(1);
+                share.pause(this::onWaitEnded);
+            }
+            if (confirmer != null && problem == null) {
                 unconfirmedSlices++;
-                state.confirmQueue().add(confirmation, footprint, withheld, this);
+                confirmer.confirm(footprint, withheld, this);
                 awaitsConfirmations = !mayGoOn();
                 countAwaited(awaitsConfirmations ? 1 : 0);
             }
@@ -423,23 +428,15 @@ public final class StateWriter {
             if (context.lifecycle().phase().compareTo(Phase.HANDING_OFF) >= 0) {
                 throw context.promises().leavingFailure(changed);
             }
-            SharedState core = node.state();
+            SharedState state = node.state();
             if (store != null) {
                 admit(store);
             }
-            if (rest.isEmpty()) {
-                rest = slices.next();
-                bytes = 0;
-                onlyDeleted = true;
-                withheld = false;
-                footprint = confirmation == null ? List.of() : new ArrayList<>();
-            }
-            List<Entry> unspread = confirmation == null || problem != null ? null : new ArrayList<>();
-            boolean[] admitted = {true};
-            Predicate<List<Entry>> credit =
-                    entries -> admitted[0] = state.credit().admits(entries, core, now, out);
-            int applied = 0;
-            for (Write write : rest) {
+            bytes = 0;
+            onlyDeleted = true;
+            footprint = confirmer == null ? List.of() : new ArrayList<>();
+            List<Entry> unspread = confirmer == null || problem != null ? null : new ArrayList<>();
+            for (Write write : slices.next()) {
                 if (cutOff && changesMap(write)) {
                     throw new CutOffException(context.name());
                 }
@@ -447,28 +444,24 @@ public final class StateWriter {
                 Write plain = write instanceof Write.MapRemove remove
                         ? new Write.MapRemove(remove.map(), remove.key())
                         : write;
-                List<Entry> written = core.write(plain, unspread, credit, now, out);
-                if (!admitted[0]) {
-                    break;
-                }
-                applied++;
+                List<Entry> written = state.write(plain, unspread, now, out);
                 changed |= !written.isEmpty();
-                value = result.of(written, core, now);
+                value = result.of(written, state, now);
                 if (written.isEmpty() && !plain.equals(write)) {
-                    written = core.write(write, unspread, null, now, out);
+                    written = state.write(write, unspread, now, out);
                 }
-                if (confirmation != null) {
-                    footprint.addAll(WriteFootprint.of(write, written, context.name(), core.entries()));
+                if (confirmer != null) {
+                    footprint.addAll(WriteFootprint.of(write, written, context.name(), state.entries()));
                 }
                 for (Entry entry : written) {
                     bytes += entry.bytes();
                     onlyDeleted &= StateStore.isDeletion(entry);
                 }
             }
-            rest = admitted[0] ? List.of() : rest.subList(applied, rest.size());
-            backlog = core.backlog();
-            withheld |= unspread != null && !unspread.isEmpty();
-            hasPartners = slices.hasNext() && core.hasPartners();
+            backlog = state.backlog();
+            pauses = share.onWritten(state);
+            withheld = unspread != null && !unspread.isEmpty();
+            hasPartners = slices.hasNext() && state.hasPartners();
         }
 
         /** Any thread, like the methods below. */
@@ -487,13 +480,13 @@ public final class StateWriter {
             }
             if (!slices.hasNext() && problem != null) {
                 unconfirmed.incrementAndGet();
-                boolean retryMayHelp = !requireNonNull(confirmation).isDefault();
+                boolean retryMayHelp = !requireNonNull(confirmer).confirmation.isDefault();
                 context.promises().fail(promise, new UnconfirmedWriteException(problem, retryMayHelp));
             } else if (!slices.hasNext()) {
                 context.promises().complete(promise, value);
             } else if (!promise.isDone()) {
                 // A scheduled task lets the loop read its sockets first.
-                context.loop().command(() -> context.loop().schedule(() -> enqueue(this, 0), 0));
+                context.loop().command(() -> context.loop().schedule(this, 0));
             }
         }
     }

@@ -388,7 +388,7 @@ class ConfirmedWritesTest implements OneSeed {
     @Test
     void fullMemberIsPassedOverButFailsAll() {
         // Such a limit leaves no room for writes in flight.
-        start(members(3).stateOf(node -> node == 1 ? NO_PUSH.with(config -> config.maxEntries = 9) : NO_PUSH));
+        start(members(3).state(NO_PUSH.with(config -> config.maxEntries = 9)));
         await(map(at(1).confirmedBy(0)).putAll(keys(9)));
         await(map(at(0).confirmedBy(1)).put("a", "v"));
         assertEquals("v", map(at(2)).get("a"));

@@ -125,6 +125,11 @@ public final class ConfirmQueue {
         unconfirmed.add(batch.heapBytes() - before);
     }
 
+    /** See {@link Confirmations#isCutOff}. */
+    public boolean isCutOff(Confirmation confirmation) {
+        return confirmations.isCutOff(confirmation.quorum());
+    }
+
     private Onward onward(Batch batch, long now) {
         if (!batch.withheld) {
             return Onward.REPAIR;

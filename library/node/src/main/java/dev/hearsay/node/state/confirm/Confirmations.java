@@ -1,11 +1,10 @@
 package dev.hearsay.node.state.confirm;
 
-import dev.hearsay.api.message.Request;
-import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.Onward;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.state.confirm.Quorum.Demand;
 import dev.hearsay.node.state.store.StoreWatch;
@@ -16,9 +15,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,12 +28,6 @@ import org.jspecify.annotations.Nullable;
  * <i>quickest</i> of the members' recent answers, provided that there are two to compare. One slow member thus teaches nothing.
  */
 public final class Confirmations {
-    /** A constant, so that a start need not load this class. */
-    public static final String REQUEST_NAME = "hearsay.confirm";
-
-    static final RequestType<byte[], byte[]> REQUEST =
-            RequestType.of(REQUEST_NAME).withTimeout(Duration.ofSeconds(10));
-
     /** How often waiting rounds look at the time and the member list. */
     private static final long TICK_NANOS = Tally.PATIENCE_NANOS / 5;
 
@@ -86,9 +79,11 @@ public final class Confirmations {
         this.suspendedAt = context.loop().nanoTime();
     }
 
-    /** Confirms the entries of another member. */
-    public CompletableFuture<byte[]> onRequest(Request<byte[]> request) {
-        return exchange.onRequest(request.from(), request.payload());
+    /** Lets the member confirm the entries of other members. */
+    public static void answer(Requests requests, Supplier<Confirmations> confirmations) {
+        requests.register(
+                EntryExchange.REQUEST,
+                request -> confirmations.get().exchange.onRequest(request.from(), request.payload()));
     }
 
     /**
@@ -120,7 +115,7 @@ public final class Confirmations {
     }
 
     /** Returns whether no member answers, and a write would therefore fail for want of a second copy. Not within a turn. */
-    public boolean isCutOff(Quorum quorum) {
+    boolean isCutOff(Quorum quorum) {
         Duration alone = context.loop().conditions().age(ConditionKind.CUT_OFF);
         // The first dials need a moment. The quorums that await members let the survivor of a pair go on.
         return alone != null
@@ -131,7 +126,7 @@ public final class Confirmations {
 
     /** Returns whether every other member that shares state has left, or is known to have ended. Not within a turn. */
     public boolean haveAllOthersEnded() {
-        return exchange.confirmers().others().isEmpty() && exchange.silentMembers(0) == 0;
+        return exchange.confirmers().others().isEmpty() && exchange.silentMembers(EntryExchange.MAX_DIALS) == 0;
     }
 
     private void start(Round round) {

@@ -2,6 +2,7 @@ package dev.hearsay.node.state.confirm;
 
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Lifecycle.Phase;
+import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.Onward;
@@ -9,6 +10,7 @@ import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.presence.NodePresence;
 import dev.hearsay.node.state.store.StoreWatch;
 import dev.hearsay.node.state.transfer.LocalReplica;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives entries to one member and gets its receipt, in one round trip. It has both ends, and runs on the loop. */
 final class EntryExchange {
+    static final RequestType<byte[], byte[]> REQUEST =
+            RequestType.of("hearsay.confirm").withTimeout(Duration.ofSeconds(10));
+
     static final int MAX_DIALS = 8;
     private static final long DIAL_PAUSE_NANOS = 1_000_000_000;
 
@@ -60,8 +65,7 @@ final class EntryExchange {
             answer(request, reply -> context.loop().command(() -> then.accept(reply)));
             return;
         }
-        CompletableFuture<byte[]> sent = context.request(receiver, Confirmations.REQUEST, ConfirmCodec.encode(request));
-        context.whenDone(sent, (reply, failure) -> {
+        context.whenDone(context.request(receiver, REQUEST, ConfirmCodec.encode(request)), (reply, failure) -> {
             if (failure == null) {
                 ConfirmReply decoded = ConfirmCodec.decodeReply(reply);
                 // A forwarder does this too, and so repairs the list of a member that the writer cannot reach.

@@ -1,0 +1,190 @@
+package dev.hearsay.node.state;
+
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.SharedState;
+import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.core.state.StateKind;
+import dev.hearsay.core.state.StateVitals;
+import dev.hearsay.node.runtime.NodeLoop;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps simultaneous loads from overfilling the state. A loader sees the others' writes late, so it assumes that each
+ * rival has as much on its way as it has written itself. If that would not fit, its writes complete only when the
+ * others' have stopped arriving, and a comparison has brought no more. The rivals pause too, so all then see how much
+ * room is left.
+ *
+ * <p>Until its first tick, a loader takes all members for rivals. If it has heard no other load by then, it has none.
+ * As with the {@link WritePace}, a write takes effect at once. Sizes are fractions of the limits. On the loop.
+ */
+final class RoomShare {
+    /** Long enough for the first batch of a load to reach all members. A guess, like the other constants. */
+    private static final long TICK_NANOS = 250_000_000;
+
+    /** Growth by more than this in one tick is a load. The room for writes in flight holds 25 s of a slower flow. */
+    private static final double LOAD = 0.001;
+
+    /** Half of the room for writes in flight. The rest is a margin. */
+    private static final double SPARE = 0.05;
+
+    /** What a tick leaves of the own growth that counts as unseen. Otherwise a steady flow would pause in the end. */
+    private static final double FADE = 0.9;
+
+    private static final int QUIET_TICKS = 2;
+
+    /** Ends a pause after 10 s, even if another load goes on. */
+    private static final int MAX_IDLE_TICKS = 40;
+
+    private static final int MAX_RIVALS = 32;
+
+    private final NodeLoop loop;
+    private final StateConfig config;
+    private final Runnable compare;
+
+    /** The other writers that have taken room during this load, up to {@link #MAX_RIVALS}. */
+    private final Set<Long> heard = new HashSet<>();
+
+    private Phase phase = Phase.IDLE;
+    private int partners;
+
+    /** The own growth that others may not have seen yet. */
+    private double unsettled;
+
+    /** The growth in this tick. */
+    private double own;
+
+    private double theirs;
+
+    /** For how many ticks the others, and this member, have not loaded. */
+    private int quietTicks;
+
+    private int idleTicks;
+
+    /** The ticks since a new rival was heard. */
+    private int steadyTicks;
+
+    /** Whether a comparison with another member has ended in the quiet ticks. */
+    private boolean compared;
+
+    /** The room that own values have taken since the last {@link #onWritten}. */
+    private double written;
+
+    /** What ends each paused write, in their order. Each has taken room, so the limits bound them. */
+    private final List<Runnable> paused = new ArrayList<>(0);
+
+    /** A load begins as LISTENING, is ALONE from its first tick, and CONTESTED once it has heard another. */
+    private enum Phase {
+        IDLE,
+        LISTENING,
+        ALONE,
+        CONTESTED
+    }
+
+    /** @param compare begins a comparison with another member */
+    RoomShare(NodeLoop loop, StateConfig config, Runnable compare) {
+        this.compare = compare;
+        this.loop = loop;
+        this.config = config;
+    }
+
+    /** Notes that an entry has entered the table. Facts have a reserve of their own. */
+    void onPut(@Nullable Entry before, Entry after, boolean isOwn) {
+        if (after.id().kind() == StateKind.FACT) {
+            return;
+        }
+        double growth = before == null
+                ? fraction(1, after.bytes())
+                : (double) (after.bytes() - before.bytes()) / config.maxBytes();
+        if (isOwn) {
+            unsettled = Math.max(0, unsettled + growth);
+            own += growth;
+            written += after.deleted() ? 0 : growth;
+        } else if (phase != Phase.IDLE) {
+            theirs += growth;
+            phase = theirs > LOAD ? Phase.CONTESTED : phase;
+            if (growth > 0 && heard.size() < MAX_RIVALS && heard.add(after.writer())) {
+                steadyTicks = 0;
+            }
+        }
+    }
+
+    private double fraction(int entries, long bytes) {
+        return Math.max((double) entries / config.maxEntries(), (double) bytes / config.maxBytes());
+    }
+
+    /** Returns whether the caller of the write that was just applied has to {@link #pause}. */
+    boolean onWritten(SharedState core) {
+        double size = written;
+        written = 0;
+        if (size <= 0 || unsettled <= LOAD) {
+            return false;
+        }
+        if (phase == Phase.IDLE) {
+            phase = Phase.LISTENING;
+            partners = core.partners(MAX_RIVALS);
+            loop.schedule(this::onTick, TICK_NANOS);
+        }
+        StateVitals now = core.vitals();
+        double room = 1 - fraction(now.entries(), now.bytes());
+        // The pause comes before the write that would exceed the share. Without room, that write is refused anyway.
+        return room > 0 && (unsettled + size) * rivals() > room + SPARE;
+    }
+
+    /** Runs the action when the writer may go on. */
+    void pause(Runnable then) {
+        paused.add(then);
+    }
+
+    /** Notes that this member has fetched all that another one had. */
+    void onSynced() {
+        compared = true;
+    }
+
+    private int rivals() {
+        return switch (phase) {
+            case IDLE, ALONE -> 0;
+            case LISTENING -> partners;
+            // The batches of further rivals may still wait behind those of the first.
+            case CONTESTED -> steadyTicks < QUIET_TICKS ? partners : Math.min(partners, 2 * heard.size());
+        };
+    }
+
+    private void onTick() {
+        quietTicks = theirs > LOAD ? 0 : quietTicks + 1;
+        idleTicks = own > LOAD ? 0 : idleTicks + 1;
+        compared &= quietTicks > 0;
+        steadyTicks++;
+        unsettled *= FADE;
+        own = 0;
+        theirs = 0;
+        phase = phase == Phase.LISTENING ? Phase.ALONE : phase;
+        if (quietTicks == 1 && phase == Phase.CONTESTED && !paused.isEmpty()) {
+            // A crowded relay leaves batches to the comparisons, so quiet alone proves nothing.
+            compare.run();
+        }
+        if (phase == Phase.ALONE || (quietTicks >= QUIET_TICKS && compared) || idleTicks >= MAX_IDLE_TICKS) {
+            unsettled = 0;
+            if (idleTicks > 0 && paused.isEmpty()) {
+                phase = Phase.IDLE;
+                heard.clear();
+                quietTicks = 0;
+            }
+            idleTicks = 0;
+            release();
+        }
+        if (phase != Phase.IDLE && !loop.stopped()) {
+            loop.schedule(this::onTick, TICK_NANOS);
+        }
+    }
+
+    /** Ends the pause, if there is one. */
+    void release() {
+        List<Runnable> ended = List.copyOf(paused);
+        paused.clear();
+        ended.forEach(Runnable::run);
+    }
+}
