@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class SameAsWholeNodesTest {
     private static final int NODES = 80;
-    private static final int SEEDS = 24;
+    private static final int SEEDS = 120;
     private static final Duration ROUND = Duration.ofMillis(50);
     private static final Duration RUN = Duration.ofSeconds(12);
     private static final Network NETWORK =
