@@ -97,7 +97,7 @@ class NotYetTest {
             Await.until(
                     "the doctor says what to do",
                     BOUND,
-                    () -> type(agent, "doctor").contains(WAY_OUT));
+                    () -> type(agent, "doctor").replaceAll("\\s+", " ").contains(WAY_OUT));
             assertEquals(SERVFAIL, dnsCode());
             String said = type(agent, "force-leave", "peer");
             assertFalse(said.contains("knows no member"), said);
