@@ -108,6 +108,16 @@ public final class CallLimiter {
         return true;
     }
 
+    /** Counts a write again that has reached the loop, and is held there. */
+    public void enterAgain(long contentBytes) {
+        bytes[Kind.WRITE.ordinal()].addAndGet(counted(Kind.WRITE, contentBytes));
+    }
+
+    /** Notes that the loop runs, so that the callers of held writes keep waiting. */
+    public void onLoopRuns() {
+        ofLoop.ended.incrementAndGet();
+    }
+
     /** Ends the count of a call, or of several whose kind has no overhead. */
     public void leave(Kind kind, long contentBytes) {
         bytes[kind.ordinal()].addAndGet(-counted(kind, contentBytes));

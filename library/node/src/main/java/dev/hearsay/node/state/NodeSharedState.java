@@ -144,7 +144,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
         this.watchers = new StateWatchers(context);
         this.liveFacts = new LiveFacts(context, this);
         this.unreadable = new UnreadableValues(context);
-        this.pace = new WritePace(config.maxBacklogBytes());
+        this.pace = new WritePace(config.maxBacklogBytes(), config.maxBytes());
         this.stateLog = new StateLog(context.name(), config, context.loop().conditions());
         this.stored = new StoredEntries(store, stateLog);
         this.sync = new SyncProgress(context, then -> tickets().take(then));
@@ -693,7 +693,7 @@ public final class NodeSharedState implements Feature, LocalReplica, LocalState,
 
     public synchronized StateWriter writer() {
         if (writer == null) {
-            share = new RoomShare(context.loop(), config, this::compareWithAny);
+            share = new RoomShare(context, this::compareWithAny);
             writer = new StateWriter(context, storeWatch, pace, share);
         }
         return writer;

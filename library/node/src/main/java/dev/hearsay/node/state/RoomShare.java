@@ -5,11 +5,12 @@ import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.StateVitals;
-import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.feature.FeatureContext;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.DoubleAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * room is left.
  *
  * <p>Until its first tick, a loader takes all members for rivals. If it has heard no other load by then, it has none.
- * As with the {@link WritePace}, a write takes effect at once. Sizes are fractions of the limits. On the loop.
+ * A paused write has taken effect. Only if a loader writes on without waiting for it are further writes {@linkplain
+ * HeldWrites held}. Sizes are fractions of the limits. On the loop.
  */
 final class RoomShare {
     /** Long enough for the first batch of a load to reach all members. A guess, like the other constants. */
@@ -31,6 +33,9 @@ final class RoomShare {
     /** Half of the room for writes in flight. The rest is a margin. */
     private static final double SPARE = 0.05;
 
+    /** How much of that room a loader that does not wait may use. */
+    private static final double MOST_SPARE = 0.06;
+
     /** What a tick leaves of the own growth that counts as unseen. Otherwise a steady flow would pause in the end. */
     private static final double FADE = 0.9;
 
@@ -41,8 +46,9 @@ final class RoomShare {
 
     private static final int MAX_RIVALS = 32;
 
-    private final NodeLoop loop;
+    private final FeatureContext context;
     private final StateConfig config;
+    private final HeldWrites held;
     private final Runnable compare;
 
     /** The other writers that have taken room during this load, up to {@link #MAX_RIVALS}. */
@@ -59,7 +65,7 @@ final class RoomShare {
 
     private double theirs;
 
-    /** For how many ticks the others, and this member, have not loaded. */
+    /** For how many ticks no load has arrived or waited to be sent, and for how many this member has not loaded. */
     private int quietTicks;
 
     private int idleTicks;
@@ -73,6 +79,9 @@ final class RoomShare {
     /** The room that own values have taken since the last {@link #onWritten}. */
     private double written;
 
+    /** The room that own writes have taken which still wait to be sent, saved or confirmed. */
+    private final DoubleAdder unfinished = new DoubleAdder();
+
     /** What ends each paused write, in their order. Each has taken room, so the limits bound them. */
     private final List<Runnable> paused = new ArrayList<>(0);
 
@@ -81,14 +90,23 @@ final class RoomShare {
         IDLE,
         LISTENING,
         ALONE,
-        CONTESTED
+        CONTESTED,
+
+        /** It does not wait for its writes. It can outrun the news of a rival, so all members count until it ends. */
+        UNPACED
     }
 
     /** @param compare begins a comparison with another member */
-    RoomShare(NodeLoop loop, StateConfig config, Runnable compare) {
+    RoomShare(FeatureContext context, Runnable compare) {
         this.compare = compare;
-        this.loop = loop;
-        this.config = config;
+        this.context = context;
+        this.config = context.setup().state();
+        this.held = new HeldWrites(context);
+    }
+
+    /** Returns whether the write will run after the pause, because this member has written beyond its share. */
+    boolean defers(Runnable write, long contentBytes) {
+        return held.defers(write, contentBytes);
     }
 
     /** Notes that an entry has entered the table. Facts have a reserve of their own. */
@@ -105,33 +123,63 @@ final class RoomShare {
             written += after.deleted() ? 0 : growth;
         } else if (phase != Phase.IDLE) {
             theirs += growth;
-            phase = theirs > LOAD ? Phase.CONTESTED : phase;
+            phase = theirs > LOAD && phase != Phase.UNPACED ? Phase.CONTESTED : phase;
             if (growth > 0 && heard.size() < MAX_RIVALS && heard.add(after.writer())) {
                 steadyTicks = 0;
             }
         }
     }
 
+    /** Returns whether a slice of a load is so large that the margin just holds one of each rival. Any thread. */
+    boolean isFullSlice(int entries, long bytes) {
+        double size = fraction(entries, bytes);
+        return size > LOAD && size * Math.min(context.members().all().size(), MAX_RIVALS) > SPARE;
+    }
+
     private double fraction(int entries, long bytes) {
         return Math.max((double) entries / config.maxEntries(), (double) bytes / config.maxBytes());
     }
 
-    /** Returns whether the caller of the write that was just applied has to {@link #pause}. */
-    boolean onWritten(SharedState core) {
-        double size = written;
+    /** Returns the room that the write that was just applied has taken. Give it to {@link #onEnded} later. */
+    double onWritten() {
+        double size = Math.max(0, written);
         written = 0;
-        if (size <= 0 || unsettled <= LOAD) {
+        unfinished.add(size);
+        return size;
+    }
+
+    /** Notes that a write of that size has completed or failed. Any thread. */
+    void onEnded(double size) {
+        unfinished.add(-size);
+    }
+
+    /** Returns whether the caller of the last write has to {@link #pause}. */
+    boolean pausesAfter(double size, SharedState core) {
+        if (size == 0 || unsettled <= LOAD) {
             return false;
         }
         if (phase == Phase.IDLE) {
             phase = Phase.LISTENING;
             partners = core.partners(MAX_RIVALS);
-            loop.schedule(this::onTick, TICK_NANOS);
+            context.loop().schedule(() -> onTick(core), TICK_NANOS);
         }
         StateVitals now = core.vitals();
         double room = 1 - fraction(now.entries(), now.bytes());
-        // The pause comes before the write that would exceed the share. Without room, that write is refused anyway.
-        return room > 0 && (unsettled + size) * rivals() > room + SPARE;
+        if (room <= 0 || partners == 0) {
+            // Without room, the next write is refused anyway.
+            return false;
+        }
+        // A rival that begins now would mistake what the unfinished writes have taken for free room.
+        boolean farAhead = unfinished.sum() - size > room / 8 + SPARE / 2;
+        if (farAhead || unsettled * rivals() > room + MOST_SPARE) {
+            phase = Phase.UNPACED;
+            quietTicks = 0;
+            compared = false;
+            held.hold();
+            return true;
+        }
+        // The pause comes before the write that would exceed the share.
+        return (unsettled + size) * rivals() > room + SPARE;
     }
 
     /** Runs the action when the writer may go on. */
@@ -147,26 +195,28 @@ final class RoomShare {
     private int rivals() {
         return switch (phase) {
             case IDLE, ALONE -> 0;
-            case LISTENING -> partners;
+            case LISTENING, UNPACED -> partners;
             // The batches of further rivals may still wait behind those of the first.
             case CONTESTED -> steadyTicks < QUIET_TICKS ? partners : Math.min(partners, 2 * heard.size());
         };
     }
 
-    private void onTick() {
-        quietTicks = theirs > LOAD ? 0 : quietTicks + 1;
+    private void onTick(SharedState core) {
+        quietTicks = theirs > LOAD || fraction(0, core.backlog()) > LOAD ? 0 : quietTicks + 1;
         idleTicks = own > LOAD ? 0 : idleTicks + 1;
         compared &= quietTicks > 0;
         steadyTicks++;
+        partners = core.partners(MAX_RIVALS);
         unsettled *= FADE;
         own = 0;
         theirs = 0;
         phase = phase == Phase.LISTENING ? Phase.ALONE : phase;
-        if (quietTicks == 1 && phase == Phase.CONTESTED && !paused.isEmpty()) {
+        if (quietTicks == 1 && phase != Phase.ALONE && !paused.isEmpty()) {
             // A crowded relay leaves batches to the comparisons, so quiet alone proves nothing.
             compare.run();
         }
-        if (phase == Phase.ALONE || (quietTicks >= QUIET_TICKS && compared) || idleTicks >= MAX_IDLE_TICKS) {
+        boolean settled = phase == Phase.ALONE || partners == 0 || (quietTicks >= QUIET_TICKS && compared);
+        if (settled || idleTicks >= MAX_IDLE_TICKS) {
             unsettled = 0;
             if (idleTicks > 0 && paused.isEmpty()) {
                 phase = Phase.IDLE;
@@ -176,8 +226,9 @@ final class RoomShare {
             idleTicks = 0;
             release();
         }
-        if (phase != Phase.IDLE && !loop.stopped()) {
-            loop.schedule(this::onTick, TICK_NANOS);
+        context.promises().limiter().onLoopRuns();
+        if (phase != Phase.IDLE && !context.loop().stopped()) {
+            context.loop().schedule(() -> onTick(core), TICK_NANOS);
         }
     }
 
@@ -186,5 +237,6 @@ final class RoomShare {
         List<Runnable> ended = List.copyOf(paused);
         paused.clear();
         ended.forEach(Runnable::run);
+        held.release();
     }
 }

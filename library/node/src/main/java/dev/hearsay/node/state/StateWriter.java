@@ -172,7 +172,8 @@ public final class StateWriter {
         return post(promise -> {
             Write made = write.get();
             Call<T> call = new Call<>(List.of(List.of(made)).iterator(), result, promise);
-            return enter(made.contentBytes(), entryBytes(made), call);
+            // Facts have a reserve of their own, so no load holds them up.
+            return enter(made.contentBytes(), entryBytes(made), call, made instanceof Write.Fact);
         });
     }
 
@@ -188,13 +189,13 @@ public final class StateWriter {
                     SLICES_AHEAD * SLICE_BYTES,
                     all.stream().mapToLong(StateWriter::entryBytes).sum());
             return context.promises().admitUntil(promise, CallLimiter.Kind.BULK_WRITE, bytes)
-                    && enter(0, sliceBytes, call);
+                    && enter(0, sliceBytes, call, false);
         });
     }
 
     /** Clears a collection slice by slice, as {@link #putAll} fills one. */
     CompletableFuture<Void> clear(Supplier<Deletions> deletions) {
-        return post(promise -> enter(0, 0, new Call<>(needingData(deletions).get(), StateWriter::nothing, promise)));
+        return post(promise -> enter(0, 0, new Call<>(needingData(deletions).get(), StateWriter::nothing, promise), false));
     }
 
     /** Marks a write whose effect or result depends on the existing data. It fails as long as a read would throw. */
@@ -231,7 +232,7 @@ public final class StateWriter {
     }
 
     /** @param entryBytes about how much of the call waits for confirmation at a time */
-    private boolean enter(long contentBytes, int entryBytes, Call<?> call) {
+    private boolean enter(long contentBytes, int entryBytes, Call<?> call, boolean isFact) {
         if (confirmer != null) {
             CallLimiter limiter = context.promises().limiter();
             limiter.enterConfirmed(entryBytes);
@@ -240,7 +241,8 @@ public final class StateWriter {
                 return null;
             });
         }
-        return context.promises().post(CallLimiter.Kind.WRITE, contentBytes, call);
+        Runnable start = isFact ? call : () -> call.runInTurn(contentBytes);
+        return context.promises().post(CallLimiter.Kind.WRITE, contentBytes, start);
     }
 
     /** Returns the failure of a write or an update that the call limiter has refused. */
@@ -281,7 +283,7 @@ public final class StateWriter {
         long bytes = 0;
         for (Write.MapPut put : puts) {
             DeltaMutator.check(put, config);
-            if (bytes > Math.min(SLICE_BYTES, config.maxBacklogBytes() / 4)) {
+            if (bytes > Math.min(SLICE_BYTES, config.maxBacklogBytes() / 4) || share.isFullSlice(slice.size(), bytes)) {
                 slices.add(slice);
                 slice = new ArrayList<>();
                 bytes = 0;
@@ -316,7 +318,9 @@ public final class StateWriter {
 
         private long backlog;
 
-        /** Whether the last slice has exceeded this member's share of the room. */
+        /** The room that the last slice has taken, and whether that has used up this member's share. */
+        private double room;
+
         private boolean pauses;
 
         /** Whether the last slice has written nothing but deletions. */
@@ -348,6 +352,22 @@ public final class StateWriter {
             this.promise = promise;
         }
 
+        void runInTurn(long contentBytes) {
+            if (share.defers(this, contentBytes)) {
+                keepLeaveWaiting();
+            } else {
+                run();
+            }
+        }
+
+        private void keepLeaveWaiting() {
+            if (work == null) {
+                RunningWork.Task rest = context.callbacks().work().open(RunningWork.Kind.WRITE);
+                var _ = Promises.outcome(promise).whenComplete((done, failure) -> rest.close());
+                work = rest;
+            }
+        }
+
         @Override
         public void run() {
             if (context.loop().stopped()) {
@@ -359,10 +379,8 @@ public final class StateWriter {
             }
             if (!slices.hasNext()) {
                 slices = Collections.emptyIterator();
-            } else if (work == null) {
-                RunningWork.Task rest = context.callbacks().work().open(RunningWork.Kind.WRITE);
-                var _ = Promises.outcome(promise).whenComplete((done, failure) -> rest.close());
-                work = rest;
+            } else {
+                keepLeaveWaiting();
             }
             countAwaited(1);
             CompletableFuture<Void> paced = pace.onWritten(bytes, backlog);
@@ -459,7 +477,8 @@ public final class StateWriter {
                 }
             }
             backlog = state.backlog();
-            pauses = share.onWritten(state);
+            room = share.onWritten();
+            pauses = share.pausesAfter(room, state);
             withheld = unspread != null && !unspread.isEmpty();
             hasPartners = slices.hasNext() && state.hasPartners();
         }
@@ -469,6 +488,7 @@ public final class StateWriter {
             if (failure == null) {
                 onWaitEnded();
             } else {
+                share.onEnded(room);
                 context.promises()
                         .fail(promise, new HearsayIOException(Verdict.UNCONFIRMED, failure.getMessage(), failure));
             }
@@ -478,6 +498,7 @@ public final class StateWriter {
             if (countAwaited(-1) > 0) {
                 return;
             }
+            share.onEnded(room);
             if (!slices.hasNext() && problem != null) {
                 unconfirmed.incrementAndGet();
                 boolean retryMayHelp = !requireNonNull(confirmer).confirmation.isDefault();
@@ -486,7 +507,7 @@ public final class StateWriter {
                 context.promises().complete(promise, value);
             } else if (!promise.isDone()) {
                 // A scheduled task lets the loop read its sockets first.
-                context.loop().command(() -> context.loop().schedule(this, 0));
+                context.loop().command(() -> context.loop().schedule(() -> runInTurn(0), 0));
             }
         }
     }

@@ -22,8 +22,9 @@ final class WritePace {
 
     private long written;
 
-    WritePace(long maxBacklogBytes) {
-        this.freeBytes = maxBacklogBytes / 8;
+    WritePace(long maxBacklogBytes, long maxStateBytes) {
+        // In a small state, the backlog has to stay well within the tenth for writes in flight.
+        this.freeBytes = Math.min(maxBacklogBytes / 8, maxStateBytes / 40);
     }
 
     /** Returns a future that completes when the caller of a write may go on. The backlog includes that write. */

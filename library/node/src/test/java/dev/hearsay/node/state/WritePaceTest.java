@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class WritePaceTest {
-    private final WritePace pace = new WritePace(800);
+    private final WritePace pace = new WritePace(800, 1 << 20);
 
     @Test
     void a_write_is_held_until_it_is_in_the_first_eighth_of_the_backlog() {

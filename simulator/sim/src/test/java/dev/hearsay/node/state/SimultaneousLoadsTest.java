@@ -1,13 +1,16 @@
 package dev.hearsay.node.state;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
+import dev.hearsay.api.service.Service;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.seeds.RandomSeeds;
@@ -37,31 +40,53 @@ class SimultaneousLoadsTest implements OneSeed {
 
     private SimulatedClusters pool;
 
+    enum Load {
+        PUT_ALL,
+        AWAITED_PUTS,
+        IGNORED_PUTS,
+        /** With {@code confirmedBy(0)}. */
+        IGNORED_LOCAL_PUTS,
+        /** Ignored puts, at about 4 MB a second. */
+        IGNORED_FLOW
+    }
+
     @Seeded(1)
-    @ParameterizedTest(name = "{1} of {0} members, putAll: {2}, {3} Mbit/s")
+    @ParameterizedTest(name = "{1} of {0} members, {2}, {3} Mbit/s, starting {4} ms apart")
     @CsvSource({
-        "2, 2, true, 1000",
-        "2, 2, false, 1000",
-        "3, 3, true, 1000",
-        "3, 3, false, 100",
-        "6, 2, true, 100",
-        "6, 2, false, 1000",
-        "6, 6, true, 1000",
-        "6, 6, true, 20",
-        "6, 6, false, 1000",
-        "20, 20, true, 1000",
-        "20, 20, false, 1000"
+        "2, 2, PUT_ALL, 1000, 0",
+        "2, 2, AWAITED_PUTS, 1000, 0",
+        "2, 2, IGNORED_PUTS, 1000, 0",
+        "3, 3, PUT_ALL, 1000, 0",
+        "3, 3, PUT_ALL, 20, 300",
+        "3, 3, AWAITED_PUTS, 100, 0",
+        "3, 3, IGNORED_PUTS, 1000, 260",
+        "3, 3, IGNORED_PUTS, 20, 0",
+        "3, 3, IGNORED_LOCAL_PUTS, 20, 300",
+        "3, 3, IGNORED_FLOW, 20, 700",
+        "4, 4, IGNORED_LOCAL_PUTS, 20, 670",
+        "6, 2, PUT_ALL, 100, 0",
+        "6, 2, AWAITED_PUTS, 1000, 0",
+        "6, 3, IGNORED_PUTS, 100, 0",
+        "6, 6, PUT_ALL, 1000, 0",
+        "6, 6, PUT_ALL, 20, 0",
+        "6, 6, AWAITED_PUTS, 1000, 0",
+        "6, 6, IGNORED_LOCAL_PUTS, 1000, 0",
+        "20, 20, PUT_ALL, 1000, 0",
+        "20, 20, AWAITED_PUTS, 1000, 0",
+        "20, 20, IGNORED_PUTS, 1000, 0"
     })
     void loadsThatFillTheStateSurviveARollingRestart(
-            int members, int writers, boolean putAll, int megabits, RandomSeeds seeds) {
+            int members, int writers, Load load, int megabits, int millisApart, RandomSeeds seeds) {
         for (long seed : seeds) {
-            // A tenth of the limit has to hold one slice of 64 kB for each rival.
-            int limit = members > 6 ? 4 * LIMIT : LIMIT;
+            // A tenth of the limit has to hold two values for each rival.
+            int limit = members > 6 ? 2 * LIMIT : LIMIT;
             start(members, limit, megabits, seed);
-            List<CompletableFuture<Void>> loads = IntStream.range(0, writers)
-                    .mapToObj(node -> putAll ? map(node).putAll(values(node, limit)) : putFrom(node, 0))
-                    .toList();
-            loads.forEach(load -> pool.await(load.exceptionally(full -> null), ofMinutes(1)));
+            List<CompletableFuture<Void>> loads = new ArrayList<>();
+            for (int node = 0; node < writers; node++) {
+                loads.add(load(load, node, limit));
+                pool.run(ofMillis(millisApart));
+            }
+            loads.forEach(each -> pool.await(each.exceptionally(full -> null), ofMinutes(1)));
             pool.run(ofSeconds(5));
             Set<String> written = new TreeSet<>();
             IntStream.range(0, members).forEach(node -> written.addAll(keys(node)));
@@ -77,9 +102,33 @@ class SimultaneousLoadsTest implements OneSeed {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {3, 20})
+    void ignoredPutsThatFitAreNotRefused(int members) {
+        start(members, LIMIT, 1000, seed());
+        pool.await(load(Load.IGNORED_PUTS, 0, LIMIT * 9 / 10), ofMinutes(1));
+        pool.close();
+    }
+
+    @Test
+    void heldWritesKeepTheirOrderHoldNoServiceUpAndPrecedeAShutdown() {
+        start(3, LIMIT, 1000, seed());
+        Map<String, byte[]> values = values(1, LIMIT * 6 / 10);
+        var _ = putEach(map(1), values.keySet());
+        var _ = map(1).remove("1/299");
+        values.remove("1/299");
+        pool.await(pool.cluster(1).services().register(Service.of("shop", 80)), ofMillis(200));
+        assertTrue(map(1).size() < values.size());
+
+        assertFalse(pool.cluster(1).shutdown().join().lostData());
+        assertEquals(values.keySet(), keys(2));
+        pool.close();
+    }
+
     @Test
     void loneLoaderPausesAtMostOnce() {
-        assertTrue(timeOfLoads(1, LIMIT).minus(timeOfLoads(1, 100 * LIMIT)).toMillis() <= 250);
+        Duration delay = timeOfLoads(1, LIMIT).minus(timeOfLoads(1, 100 * LIMIT));
+        assertTrue(delay.toMillis() <= 250, delay::toString);
     }
 
     @Test
@@ -96,7 +145,7 @@ class SimultaneousLoadsTest implements OneSeed {
             for (int i = 0; i < perRoundAtFirst + 2; i++) {
                 writes.add(map(i < 3 ? i : 0).put(round + "/" + i, VALUE));
             }
-            pool.run(Duration.ofMillis(100));
+            pool.run(ofMillis(100));
             writes.forEach(write -> assertTrue(write.isDone() && !write.isCompletedExceptionally(), write::toString));
         }
         pool.close();
@@ -122,6 +171,31 @@ class SimultaneousLoadsTest implements OneSeed {
                 .state(StateConfig.DEFAULTS.with(config -> config.maxBytes = limit))
                 .start()
                 .run(ofSeconds(10));
+    }
+
+    private CompletableFuture<Void> load(Load load, int node, int bytes) {
+        Map<String, byte[]> values = values(node, bytes);
+        return switch (load) {
+            case PUT_ALL -> map(node).putAll(values);
+            case AWAITED_PUTS -> putFrom(node, 0);
+            case IGNORED_PUTS -> putEach(map(node), values.keySet());
+            case IGNORED_LOCAL_PUTS ->
+                putEach(pool.cluster(node).state().confirmedBy(0).map("m", Codec.BYTES), values.keySet());
+            case IGNORED_FLOW -> {
+                List<CompletableFuture<Void>> puts = new ArrayList<>();
+                for (String key : values.keySet()) {
+                    CompletableFuture<Void> due = new CompletableFuture<>();
+                    var _ = pool.scheduler(node).schedule(() -> due.complete(null), 2L * puts.size(), MILLISECONDS);
+                    puts.add(due.thenCompose(now -> map(node).put(key, VALUE)));
+                }
+                yield CompletableFuture.allOf(puts.toArray(CompletableFuture<?>[]::new));
+            }
+        };
+    }
+
+    private static CompletableFuture<Void> putEach(State.SharedMap<byte[]> map, Set<String> keys) {
+        return CompletableFuture.allOf(
+                keys.stream().map(key -> map.put(key, VALUE)).toArray(CompletableFuture<?>[]::new));
     }
 
     private CompletableFuture<Void> putFrom(int node, int number) {
