@@ -185,7 +185,7 @@ public final class MemberlistSizes implements Sizes {
 
     private static long pushPull(StreamMessage.PushPull state) {
         List<MemberClaim> claims = state.claims();
-        long userState = upper(state.upper(), SerfPushPullCodec.EVENT_PLACES);
+        long userState = upper(state.upper());
         long total = userState + PUSH_PULL + number(claims.size()) + number(userState);
         for (int i = 0; i < claims.size(); i++) {
             MemberClaim claim = claims.get(i);
@@ -194,9 +194,9 @@ public final class MemberlistSizes implements Sizes {
         return total;
     }
 
-    static long upper(StreamMessage.@Nullable UpperState upper, int eventPlaces) {
+    static long upper(StreamMessage.@Nullable UpperState upper) {
         return switch (upper) {
-            case StreamMessage.SerfState intents -> SerfPushPullCodec.size(intents, eventPlaces);
+            case StreamMessage.SerfState intents -> SerfPushPullCodec.size(intents);
             case StreamMessage.UserState user -> user.content().length();
             case null -> 0;
         };

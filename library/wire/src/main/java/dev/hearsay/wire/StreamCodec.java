@@ -121,7 +121,7 @@ public final class StreamCodec {
      * @throws ArithmeticException if they are 2 GiB or more
      */
     public static byte[] encode(StreamMessage message) {
-        return encode(message, SIZES.of(message), SerfPushPullCodec.EVENT_PLACES);
+        return encode(message, SIZES.of(message));
     }
 
     /** Encodes the message for a link, which has its own label and encryption. Thread-safe. */
@@ -129,12 +129,12 @@ public final class StreamCodec {
         return compress ? new Compressor().compress(encode(message)) : encode(message);
     }
 
-    /** Encodes a message of known size with that many places for events. Serf's number of places gives Serf's bytes. */
-    static byte[] encode(StreamMessage message, long size, int eventPlaces) {
+    /** Encodes the message into an array of that size. */
+    static byte[] encode(StreamMessage message, long size) {
         byte[] bytes = new byte[Math.toIntExact(size)];
         RawWriter out = new RawWriter(bytes, 0);
         switch (message) {
-            case StreamMessage.PushPull state -> pushPull(state, eventPlaces, out);
+            case StreamMessage.PushPull state -> pushPull(state, out);
             case StreamMessage.StreamPing ping -> MessageCodec.ping(ping.ping(), out);
             case StreamMessage.StreamAck ack -> MessageCodec.ack(new Message.Ack(ack.sequence(), null), out);
             case StreamMessage.StreamUser user -> user(user, out);
@@ -145,7 +145,7 @@ public final class StreamCodec {
             case StreamMessage.Delta delta -> {
                 frame(Kind.EXTENSION_DELTA, MemberlistSizes.deltaFrame(delta), 1, out);
                 out.key(Field.PARTS).bytes(delta.parts());
-                pushPull(delta.content(), eventPlaces, out);
+                pushPull(delta.content(), out);
             }
             case StreamMessage.Refusal refusal -> {
                 out.octet(Kind.REFUSAL);
@@ -191,19 +191,19 @@ public final class StreamCodec {
         out.map(entries);
     }
 
-    private static void pushPull(StreamMessage.PushPull state, int eventPlaces, RawWriter out) {
+    private static void pushPull(StreamMessage.PushPull state, RawWriter out) {
         List<MemberClaim> claims = state.claims();
         StreamMessage.UpperState upper = state.upper();
         out.octet(Kind.PUSH_PULL);
         out.map(3);
         out.key(Field.JOIN).bool(state.join());
         out.key(Field.NODES).number(claims.size());
-        out.key(Field.USER_STATE_LENGTH).number(MemberlistSizes.upper(upper, eventPlaces));
+        out.key(Field.USER_STATE_LENGTH).number(MemberlistSizes.upper(upper));
         for (MemberClaim claim : claims) {
             claim(claim, out);
         }
         switch (upper) {
-            case StreamMessage.SerfState intents -> SerfPushPullCodec.write(intents, eventPlaces, out);
+            case StreamMessage.SerfState intents -> SerfPushPullCodec.write(intents, out);
             case StreamMessage.UserState user -> out.octets(user.content());
             case null -> {}
         }

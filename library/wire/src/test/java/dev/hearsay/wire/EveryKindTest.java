@@ -98,7 +98,7 @@ class EveryKindTest {
                 List.of(),
                 Bytes.EMPTY);
         StreamMessage message = new StreamMessage.PushPull(false, List.of(), intents);
-        byte[] bytes = StreamCodec.encode(message, new MemberlistSizes().of(message), 0);
+        byte[] bytes = StreamCodec.encode(message, new MemberlistSizes().of(message));
         assertEquals(message, GoldenStreamTest.decode(bytes, new DropCounters()));
     }
 

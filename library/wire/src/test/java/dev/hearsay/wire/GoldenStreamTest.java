@@ -1,5 +1,6 @@
 package dev.hearsay.wire;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -9,7 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.wire.Vectors.Vector;
+import dev.hearsay.wire.message.SerfPushPullCodec;
+import dev.hearsay.wire.msgpack.Field;
+import dev.hearsay.wire.msgpack.RawWriter;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,8 +70,7 @@ class GoldenStreamTest {
     @MethodSource("rewritten")
     void a_captured_stream_is_written_again_byte_for_byte_with_all_its_layers(Vector vector) throws WireException {
         StreamMessage message = decode(vector, new DropCounters());
-        byte[] original = Vectors.messages().getOrDefault(vector.name(), vector.bytes());
-        byte[] plain = StreamCodec.encode(message, original.length, SERF_EVENT_PLACES);
+        byte[] plain = withEmptyPlaces(message);
         byte[] again = vector.streamCodec(new DropCounters()).wrap(plain, vector.opener());
         if (vector.name().equals("tcp-pushpull-periodic-request")) {
             // Three status times, which Go writes in random order and we in the order of the names.
@@ -118,6 +122,26 @@ class GoldenStreamTest {
     void an_ack_on_a_stream_is_a_serf_agent_s_bytes() {
         byte[] golden = Vectors.named("tcp-ack").bytes();
         assertArrayEquals(golden, StreamCodec.encode(new StreamMessage.StreamAck(555)));
+    }
+
+    /** Encodes a message without user events, and puts Serf's empty places where ours has an empty list. */
+    private static byte[] withEmptyPlaces(StreamMessage message) {
+        String ours = new String(StreamCodec.encode(message), ISO_8859_1);
+        if (message instanceof StreamMessage.PushPull list && list.upper() instanceof StreamMessage.SerfState state) {
+            String places = written(out -> out.array(SERF_EVENT_PLACES)) + "\u00c0".repeat(SERF_EVENT_PLACES);
+            long length = SerfPushPullCodec.size(state);
+            String before = written(out -> out.key(Field.USER_STATE_LENGTH).number(length));
+            String after = written(out -> out.key(Field.USER_STATE_LENGTH).number(length - 1 + places.length()));
+            ours = ours.replace("Events\u0090", "Events" + places).replace(before, after);
+        }
+        return ours.getBytes(ISO_8859_1);
+    }
+
+    private static String written(Consumer<RawWriter> content) {
+        byte[] bytes = new byte[32];
+        RawWriter out = new RawWriter(bytes, 0);
+        content.accept(out);
+        return new String(bytes, 0, out.position(), ISO_8859_1);
     }
 
     private static StreamMessage decode(Vector vector, DropCounters drops) throws WireException {

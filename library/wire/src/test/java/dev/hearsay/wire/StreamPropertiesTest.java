@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.wire.Vectors.Vector;
 import dev.hearsay.wire.message.Kind;
-import dev.hearsay.wire.message.SerfPushPullCodec;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -34,7 +33,7 @@ class StreamPropertiesTest {
     void the_size_foretold_is_the_size_written(@ForAll("messages") StreamMessage message) throws WireException {
         long size = new MemberlistSizes().of(message);
         // Room to spare: only what was really written can be read back.
-        byte[] bytes = StreamCodec.encode(message, size + 50, SerfPushPullCodec.EVENT_PLACES);
+        byte[] bytes = StreamCodec.encode(message, size + 50);
         StreamDecoder decoder = new StreamDecoder(new DropCounters());
         decoder.feed(bytes, 0, (int) size - 1);
         assertNull(decoder.next(), "complete before the size foretold");

@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Serf's part of a push/pull, which memberlist carries as bytes: one kind byte and one map. */
 public final class SerfPushPullCodec {
-    /** Selects our layout, which lists only the times that have events. Serf sends 512 places, most of them nil. */
-    public static final int EVENT_PLACES = 0;
-
     private static final int HEAD = 2
             + Field.EVENT_TIME.size()
             + Field.EVENTS.size()
@@ -57,20 +54,15 @@ public final class SerfPushPullCodec {
         this.drops = drops;
     }
 
-    /**
-     * Bytes that {@link #write} writes.
-     *
-     * @param eventPlaces as many as Serf has; 0 for as many as there are times with events
-     */
-    public static long size(SerfState state, int eventPlaces) {
+    /** Bytes that {@link #write} writes. */
+    public static long size(SerfState state) {
         long total = (long) HEAD
                 + ValueSizes.number(state.eventTime())
                 + ValueSizes.number(state.time())
                 + ValueSizes.number(state.queryTime());
         total += state.lineage().length() == 0 ? 0 : Field.LINEAGE.size() + ValueSizes.bytes(state.lineage());
         List<List<Message.UserEvent>> times = byTime(state.events());
-        total += ValueSizes.container(eventPlaces == 0 ? times.size() : eventPlaces);
-        total += eventPlaces == 0 ? 0 : eventPlaces - times.size();
+        total += ValueSizes.container(times.size());
         for (List<Message.UserEvent> events : times) {
             total += EVENTS_OF_A_TIME + ValueSizes.number(events.get(0).time());
             total += ValueSizes.container(events.size());
@@ -102,24 +94,6 @@ public final class SerfPushPullCodec {
         return times;
     }
 
-    private static void events(List<Message.UserEvent> events, int places, RawWriter out) {
-        List<List<Message.UserEvent>> times = byTime(events);
-        if (places == 0) {
-            out.array(times.size());
-            times.forEach(each -> eventsOfATime(each, out));
-            return;
-        }
-        // As Serf does: each time has its place in a ring.
-        out.array(places);
-        for (int i = 0; i < places; i++) {
-            int place = i;
-            times.stream()
-                    .filter(each -> each.get(0).time() % places == place)
-                    .findFirst()
-                    .ifPresentOrElse(each -> eventsOfATime(each, out), out::nil);
-        }
-    }
-
     private static void eventsOfATime(List<Message.UserEvent> events, RawWriter out) {
         out.map(2);
         out.key(Field.EVENTS).array(events.size());
@@ -132,13 +106,15 @@ public final class SerfPushPullCodec {
     }
 
     /** Writes Serf's six fields and any lineage, names in sorted order, so that equal states are equal bytes. */
-    public static void write(SerfState state, int eventPlaces, RawWriter out) {
+    public static void write(SerfState state, RawWriter out) {
         out.octet(Kind.SERF_PUSH_PULL);
         boolean lineage = state.lineage().length() > 0;
         out.map(lineage ? 7 : 6);
         out.key(Field.EVENT_TIME).number(state.eventTime());
-        out.key(Field.EVENTS);
-        events(state.events(), eventPlaces, out);
+        // Serf sends a ring of 512 places, most of them nil. We list only the times that have events.
+        List<List<Message.UserEvent>> events = byTime(state.events());
+        out.key(Field.EVENTS).array(events.size());
+        events.forEach(each -> eventsOfATime(each, out));
         out.key(Field.TIME).number(state.time());
         out.key(Field.LEFT_MEMBERS).array(state.left().size());
         List<String> left = new ArrayList<>(state.left());
