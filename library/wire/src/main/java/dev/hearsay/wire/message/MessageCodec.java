@@ -53,7 +53,7 @@ public final class MessageCodec {
     /** Reads a message that is not a compound. There must be at least one byte. */
     public Message read(byte[] source, int from, int to, boolean serfAbove) throws WireException {
         in.reset(source, from + 1, to);
-        return Form.of(source[from] & 0xFF).read(this, to, serfAbove);
+        return Form.of(source[from] & 0xFF).read(this, fields, to, serfAbove);
     }
 
     /**
@@ -69,19 +69,34 @@ public final class MessageCodec {
             }
 
             @Override
-            Message read(MessageCodec codec, int to, boolean serfAbove) throws WireException {
-                return readPing(codec.fields);
+            Message read(MessageCodec codec, Fields fields, int to, boolean serfAbove) throws WireException {
+                return readPing(fields);
             }
         },
         INDIRECT_PING {
             @Override
             void write(Message message, RawWriter out) {
-                indirectPing((Message.IndirectPing) message, out);
+                Message.IndirectPing request = (Message.IndirectPing) message;
+                out.octet(Kind.INDIRECT_PING);
+                out.map(5 + sourceFields(request.source(), request.sourceAddress()));
+                out.key(Field.NACK).bool(request.nack());
+                out.key(Field.NODE).text(request.target());
+                out.key(Field.PORT).number(request.targetAddress().port());
+                sequence(request.sequence(), out);
+                source(request.source(), request.sourceAddress(), out);
+                out.key(Field.TARGET).ip(request.targetAddress());
             }
 
             @Override
-            Message read(MessageCodec codec, int to, boolean serfAbove) throws WireException {
-                return codec.readIndirectPing();
+            Message read(MessageCodec codec, Fields fields, int to, boolean serfAbove) throws WireException {
+                fields.read(INDIRECT_FIELDS);
+                return new Message.IndirectPing(
+                        readSequence(fields),
+                        fields.name(Field.NODE),
+                        fields.address(Field.TARGET, Field.PORT),
+                        fields.flag(Field.NACK),
+                        fields.name(Field.SOURCE_NODE),
+                        fields.optionalAddress(Field.SOURCE_ADDR, Field.SOURCE_PORT));
             }
         },
         ACK {
@@ -91,7 +106,7 @@ public final class MessageCodec {
             }
 
             @Override
-            Message read(MessageCodec codec, int to, boolean serfAbove) throws WireException {
+            Message read(MessageCodec codec, Fields fields, int to, boolean serfAbove) throws WireException {
                 return codec.readAck();
             }
         },
@@ -104,8 +119,9 @@ public final class MessageCodec {
             }
 
             @Override
-            Message read(MessageCodec codec, int to, boolean serfAbove) throws WireException {
-                return codec.readNack();
+            Message read(MessageCodec codec, Fields fields, int to, boolean serfAbove) throws WireException {
+                fields.read(Field.SEQUENCE.bit());
+                return new Message.Nack(readSequence(fields));
             }
         },
         SUSPECT {
@@ -116,8 +132,10 @@ public final class MessageCodec {
             }
 
             @Override
-            Message read(MessageCodec codec, int to, boolean serfAbove) throws WireException {
-                return codec.readSuspect();
+            Message read(MessageCodec codec, Fields fields, int to, boolean serfAbove) throws WireException {
+                fields.read(ACCUSATION_FIELDS);
+                return new Message.Suspect(
+                        fields.someone(Field.NODE), fields.u32(Field.INCARNATION), fields.name(Field.FROM));
             }
         },
         DEAD {
@@ -128,19 +146,35 @@ public final class MessageCodec {
             }
 
             @Override
-            Message read(MessageCodec codec, int to, boolean serfAbove) throws WireException {
-                return codec.readDead();
+            Message read(MessageCodec codec, Fields fields, int to, boolean serfAbove) throws WireException {
+                fields.read(ACCUSATION_FIELDS);
+                return new Message.Dead(
+                        fields.someone(Field.NODE), fields.u32(Field.INCARNATION), fields.name(Field.FROM));
             }
         },
         ALIVE {
             @Override
             void write(Message message, RawWriter out) {
-                alive((Message.Alive) message, out);
+                Message.Alive alive = (Message.Alive) message;
+                out.octet(Kind.ALIVE);
+                out.map(6);
+                out.key(Field.ADDR).ip(alive.address());
+                out.key(Field.INCARNATION).number(alive.incarnation());
+                out.key(Field.META).bytes(alive.meta());
+                out.key(Field.NODE).text(alive.node());
+                out.key(Field.PORT).number(alive.address().port());
+                out.key(Field.VERSIONS).versions(alive.versions());
             }
 
             @Override
-            Message read(MessageCodec codec, int to, boolean serfAbove) throws WireException {
-                return codec.readAlive();
+            Message read(MessageCodec codec, Fields fields, int to, boolean serfAbove) throws WireException {
+                fields.read(ALIVE_FIELDS);
+                return new Message.Alive(
+                        fields.someone(Field.NODE),
+                        fields.u32(Field.INCARNATION),
+                        fields.address(Field.ADDR, Field.PORT),
+                        fields.bytes(Field.META, Limits.META_BYTES),
+                        fields.versions());
             }
         },
         USER {
@@ -151,7 +185,7 @@ public final class MessageCodec {
             }
 
             @Override
-            Message read(MessageCodec codec, int to, boolean serfAbove) throws WireException {
+            Message read(MessageCodec codec, Fields fields, int to, boolean serfAbove) throws WireException {
                 return codec.readUpper(codec.in.source(), codec.in.position(), to, serfAbove);
             }
         };
@@ -159,7 +193,7 @@ public final class MessageCodec {
         abstract void write(Message message, RawWriter out);
 
         /** Reads from the codec's reader, which stands after the kind, up to {@code to}. */
-        abstract Message read(MessageCodec codec, int to, boolean serfAbove) throws WireException;
+        abstract Message read(MessageCodec codec, Fields fields, int to, boolean serfAbove) throws WireException;
 
         static Form of(Message message) {
             return switch (message) {
@@ -195,7 +229,7 @@ public final class MessageCodec {
         fields.read(ACK_FIELDS);
         int length = fields.length(Field.PAYLOAD, Integer.MAX_VALUE);
         int start = fields.start(Field.PAYLOAD);
-        int sequence = readSequence();
+        int sequence = readSequence(fields);
         Coordinate coordinate = null;
         try {
             if (length > 0 && in.source()[start] == CompactAckCodec.MARK) {
@@ -208,47 +242,11 @@ public final class MessageCodec {
         return new Message.Ack(sequence, coordinate);
     }
 
-    private Message readNack() throws WireException {
-        fields.read(Field.SEQUENCE.bit());
-        return new Message.Nack(readSequence());
-    }
-
-    private Message readSuspect() throws WireException {
-        fields.read(ACCUSATION_FIELDS);
-        return new Message.Suspect(fields.someone(Field.NODE), fields.u32(Field.INCARNATION), fields.name(Field.FROM));
-    }
-
-    private Message readDead() throws WireException {
-        fields.read(ACCUSATION_FIELDS);
-        return new Message.Dead(fields.someone(Field.NODE), fields.u32(Field.INCARNATION), fields.name(Field.FROM));
-    }
-
-    private Message readIndirectPing() throws WireException {
-        fields.read(INDIRECT_FIELDS);
-        return new Message.IndirectPing(
-                readSequence(),
-                fields.name(Field.NODE),
-                fields.address(Field.TARGET, Field.PORT),
-                fields.flag(Field.NACK),
-                fields.name(Field.SOURCE_NODE),
-                fields.optionalAddress(Field.SOURCE_ADDR, Field.SOURCE_PORT));
-    }
-
-    private Message readAlive() throws WireException {
-        fields.read(ALIVE_FIELDS);
-        return new Message.Alive(
-                fields.someone(Field.NODE),
-                fields.u32(Field.INCARNATION),
-                fields.address(Field.ADDR, Field.PORT),
-                fields.bytes(Field.META, Limits.META_BYTES),
-                fields.versions());
-    }
-
     /** Reads the body of a ping, in a packet or a stream. The reader stands before its map. */
     public static Message.Ping readPing(Fields fields) throws WireException {
         fields.read(PING_FIELDS);
         return new Message.Ping(
-                (int) fields.u32(Field.SEQUENCE),
+                readSequence(fields),
                 fields.name(Field.NODE),
                 fields.name(Field.SOURCE_NODE),
                 fields.optionalAddress(Field.SOURCE_ADDR, Field.SOURCE_PORT));
@@ -262,7 +260,7 @@ public final class MessageCodec {
     }
 
     /** Reads the sequence number, which has 32 bits without a sign. Java's int holds the same bits. */
-    private int readSequence() throws WireException {
+    private static int readSequence(Fields fields) throws WireException {
         return (int) fields.u32(Field.SEQUENCE);
     }
 
@@ -284,17 +282,6 @@ public final class MessageCodec {
         out.key(Field.NODE).text(ping.target());
         sequence(ping.sequence(), out);
         source(ping.source(), ping.sourceAddress(), out);
-    }
-
-    private static void indirectPing(Message.IndirectPing request, RawWriter out) {
-        out.octet(Kind.INDIRECT_PING);
-        out.map(5 + sourceFields(request.source(), request.sourceAddress()));
-        out.key(Field.NACK).bool(request.nack());
-        out.key(Field.NODE).text(request.target());
-        out.key(Field.PORT).number(request.targetAddress().port());
-        sequence(request.sequence(), out);
-        source(request.source(), request.sourceAddress(), out);
-        out.key(Field.TARGET).ip(request.targetAddress());
     }
 
     public static void ack(Message.Ack ack, RawWriter out) {
@@ -320,17 +307,6 @@ public final class MessageCodec {
         out.key(Field.FROM).text(accuser);
         out.key(Field.INCARNATION).number(news.incarnation());
         out.key(Field.NODE).text(news.node());
-    }
-
-    private static void alive(Message.Alive alive, RawWriter out) {
-        out.octet(Kind.ALIVE);
-        out.map(6);
-        out.key(Field.ADDR).ip(alive.address());
-        out.key(Field.INCARNATION).number(alive.incarnation());
-        out.key(Field.META).bytes(alive.meta());
-        out.key(Field.NODE).text(alive.node());
-        out.key(Field.PORT).number(alive.address().port());
-        out.key(Field.VERSIONS).versions(alive.versions());
     }
 
     private static void sequence(int sequence, RawWriter out) {
