@@ -6,7 +6,6 @@ import dev.hearsay.core.Versions;
 import dev.hearsay.wire.message.Kind;
 import dev.hearsay.wire.msgpack.Field;
 import dev.hearsay.wire.msgpack.Fields;
-import dev.hearsay.wire.msgpack.RawBytes;
 import dev.hearsay.wire.msgpack.RawReader;
 import dev.hearsay.wire.msgpack.RawWriter;
 import dev.hearsay.wire.msgpack.ValueSizes;
@@ -37,41 +36,21 @@ public final class ConflictMessages {
             return NOBODY;
         }
         SortedMap<String, String> tags = new TreeMap<>(holder.tags());
-        RawBytes out = new RawBytes(size(holder, tags));
-        RawWriter writer = out.writer;
-        writer.octet(Kind.SERF_CONFLICT_ANSWER);
-        writer.map(11);
-        writer.key(Field.ADDR).ip(holder.address());
-        writer.key(Field.DELEGATE_CUR).number(holder.versions().delegate());
-        writer.key(Field.DELEGATE_MAX).number(holder.versions().delegateMax());
-        writer.key(Field.DELEGATE_MIN).number(holder.versions().delegateMin());
-        writer.key(Field.NAME).text(holder.name());
-        writer.key(Field.PORT).number(holder.address().port());
-        writer.key(Field.PROTOCOL_CUR).number(holder.versions().protocol());
-        writer.key(Field.PROTOCOL_MAX).number(holder.versions().protocolMax());
-        writer.key(Field.PROTOCOL_MIN).number(holder.versions().protocolMin());
-        writer.key(Field.STATUS).number(holder.status());
-        Tags.write(tags, writer.key(Field.TAGS));
-        return out.bytes();
-    }
-
-    private static int size(Holder holder, SortedMap<String, String> tags) {
-        Versions versions = holder.versions();
-        int size = 2 + Field.ADDR.size() + ValueSizes.ip(holder.address());
-        size += size(Field.DELEGATE_CUR, versions.delegate());
-        size += size(Field.DELEGATE_MAX, versions.delegateMax());
-        size += size(Field.DELEGATE_MIN, versions.delegateMin());
-        size += Field.NAME.size() + ValueSizes.text(holder.name());
-        size += size(Field.PORT, holder.address().port());
-        size += size(Field.PROTOCOL_CUR, versions.protocol());
-        size += size(Field.PROTOCOL_MAX, versions.protocolMax());
-        size += size(Field.PROTOCOL_MIN, versions.protocolMin());
-        size += size(Field.STATUS, holder.status());
-        return size + Field.TAGS.size() + (int) Tags.size(tags);
-    }
-
-    private static int size(Field field, int value) {
-        return field.size() + ValueSizes.number(value);
+        RawWriter out = RawWriter.forPayload(ValueSizes.text(holder.name()) + Tags.size(tags));
+        out.octet(Kind.SERF_CONFLICT_ANSWER);
+        out.map(11);
+        out.key(Field.ADDR).ip(holder.address());
+        out.key(Field.DELEGATE_CUR).number(holder.versions().delegate());
+        out.key(Field.DELEGATE_MAX).number(holder.versions().delegateMax());
+        out.key(Field.DELEGATE_MIN).number(holder.versions().delegateMin());
+        out.key(Field.NAME).text(holder.name());
+        out.key(Field.PORT).number(holder.address().port());
+        out.key(Field.PROTOCOL_CUR).number(holder.versions().protocol());
+        out.key(Field.PROTOCOL_MAX).number(holder.versions().protocolMax());
+        out.key(Field.PROTOCOL_MIN).number(holder.versions().protocolMin());
+        out.key(Field.STATUS).number(holder.status());
+        Tags.write(tags, out.key(Field.TAGS));
+        return out.written();
     }
 
     /**

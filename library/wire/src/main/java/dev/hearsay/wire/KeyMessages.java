@@ -6,8 +6,8 @@ import dev.hearsay.core.query.Replies;
 import dev.hearsay.wire.message.Kind;
 import dev.hearsay.wire.msgpack.Field;
 import dev.hearsay.wire.msgpack.Fields;
-import dev.hearsay.wire.msgpack.RawBytes;
 import dev.hearsay.wire.msgpack.RawReader;
+import dev.hearsay.wire.msgpack.RawWriter;
 import dev.hearsay.wire.msgpack.ValueSizes;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,11 +58,11 @@ public final class KeyMessages {
     }
 
     private static Bytes request(byte[] key) {
-        RawBytes out = new RawBytes(2 + Field.KEY.size() + ValueSizes.raw(key.length));
-        out.writer.octet(Kind.SERF_KEY_REQUEST);
-        out.writer.map(1);
-        out.writer.key(Field.KEY).bytes(key, key.length);
-        return out.bytes();
+        RawWriter out = RawWriter.forPayload(key.length);
+        out.octet(Kind.SERF_KEY_REQUEST);
+        out.map(1);
+        out.key(Field.KEY).bytes(key, key.length);
+        return out.written();
     }
 
     /**
@@ -82,32 +82,21 @@ public final class KeyMessages {
 
     /** Returns the payload of an answer. */
     public static Bytes answer(Answer answer) {
-        int size = 2
-                + Field.KEYS.size()
-                + ValueSizes.container(answer.keys().size())
-                + Field.MESSAGE.size()
-                + ValueSizes.text(answer.message())
-                + Field.PRIMARY_KEY.size()
-                + ValueSizes.text(answer.primaryKey())
-                + Field.RESULT.size()
-                + 1;
-        for (String key : answer.keys()) {
-            size += ValueSizes.text(key);
-        }
-        RawBytes out = new RawBytes(size);
-        out.writer.octet(Kind.SERF_KEY_ANSWER);
-        out.writer.map(4);
-        out.writer.key(Field.KEYS);
+        RawWriter out = RawWriter.forPayload(ValueSizes.text(answer.message() + answer.primaryKey())
+                + answer.keys().stream().mapToLong(ValueSizes::text).sum());
+        out.octet(Kind.SERF_KEY_ANSWER);
+        out.map(4);
+        out.key(Field.KEYS);
         if (answer.keys().isEmpty()) {
-            out.writer.nil();
+            out.nil();
         } else {
-            out.writer.array(answer.keys().size());
-            answer.keys().forEach(out.writer::text);
+            out.array(answer.keys().size());
+            answer.keys().forEach(out::text);
         }
-        out.writer.key(Field.MESSAGE).text(answer.message());
-        out.writer.key(Field.PRIMARY_KEY).text(answer.primaryKey());
-        out.writer.key(Field.RESULT).bool(answer.result());
-        return out.bytes();
+        out.key(Field.MESSAGE).text(answer.message());
+        out.key(Field.PRIMARY_KEY).text(answer.primaryKey());
+        out.key(Field.RESULT).bool(answer.result());
+        return out.written();
     }
 
     /**

@@ -4,8 +4,8 @@ import com.google.re2j.Pattern;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.wire.msgpack.Field;
 import dev.hearsay.wire.msgpack.Fields;
-import dev.hearsay.wire.msgpack.RawBytes;
 import dev.hearsay.wire.msgpack.RawReader;
+import dev.hearsay.wire.msgpack.RawWriter;
 import dev.hearsay.wire.msgpack.Utf8;
 import dev.hearsay.wire.msgpack.ValueSizes;
 import java.util.ArrayList;
@@ -51,28 +51,21 @@ public final class QueryFilters {
     public static List<Bytes> encode(List<String> names, Map<String, String> tags) {
         List<Bytes> filters = new ArrayList<>();
         if (!names.isEmpty()) {
-            long size = 1L + ValueSizes.container(names.size());
-            for (String name : names) {
-                size += ValueSizes.text(name);
-            }
-            RawBytes out = new RawBytes((int) size);
-            out.writer.octet(NAMES);
-            out.writer.array(names.size());
-            names.forEach(out.writer::text);
-            filters.add(out.bytes());
+            long size = names.stream().mapToLong(ValueSizes::text).sum();
+            RawWriter out = RawWriter.forPayload(size);
+            out.octet(NAMES);
+            out.array(names.size());
+            names.forEach(out::text);
+            filters.add(out.written());
         }
         for (Map.Entry<String, String> tag : tags.entrySet()) {
             pattern(tag.getValue());
-            RawBytes out = new RawBytes(2
-                    + Field.EXPRESSION.size()
-                    + ValueSizes.text(tag.getValue())
-                    + Field.TAG.size()
-                    + ValueSizes.text(tag.getKey()));
-            out.writer.octet(TAG);
-            out.writer.map(2);
-            out.writer.key(Field.EXPRESSION).text(tag.getValue());
-            out.writer.key(Field.TAG).text(tag.getKey());
-            filters.add(out.bytes());
+            RawWriter out = RawWriter.forPayload(ValueSizes.text(tag.getKey() + tag.getValue()));
+            out.octet(TAG);
+            out.map(2);
+            out.key(Field.EXPRESSION).text(tag.getValue());
+            out.key(Field.TAG).text(tag.getKey());
+            filters.add(out.written());
         }
         return List.copyOf(filters);
     }

@@ -10,7 +10,7 @@ import dev.hearsay.core.coordinate.Coordinate;
 import dev.hearsay.core.membership.MemberClaim;
 import dev.hearsay.wire.message.CoordinateCodec;
 import dev.hearsay.wire.message.Kind;
-import dev.hearsay.wire.msgpack.RawBytes;
+import dev.hearsay.wire.msgpack.RawWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -333,9 +333,9 @@ final class Vectors {
         if (coordinate == null) {
             return Bytes.EMPTY;
         }
-        RawBytes out = new RawBytes(CoordinateCodec.size(coordinate));
-        CoordinateCodec.write(coordinate, out.writer);
-        return out.bytes();
+        RawWriter out = new RawWriter(new byte[CoordinateCodec.size(coordinate)], 0);
+        CoordinateCodec.write(coordinate, out);
+        return out.written();
     }
 
     private static String hex(byte[] bytes) {

@@ -3,6 +3,7 @@ package dev.hearsay.wire.msgpack;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Versions;
+import java.util.Arrays;
 
 /**
  * Writes msgpack in the form go-msgpack has always read: strings and bytes alike in the old raw spec (no str8, no bin),
@@ -19,6 +20,16 @@ public final class RawWriter {
     public RawWriter(byte[] buffer, int from) {
         this.buffer = buffer;
         this.at = from;
+    }
+
+    /** Returns a writer for a rare payload with that many bytes of texts, and room for a dozen keys and numbers. */
+    public static RawWriter forPayload(long textBytes) {
+        return new RawWriter(new byte[Math.toIntExact(textBytes + 256)], 0);
+    }
+
+    /** Returns a copy of the buffer up to the position. */
+    public Bytes written() {
+        return Bytes.adopt(Arrays.copyOf(buffer, at));
     }
 
     public int position() {
