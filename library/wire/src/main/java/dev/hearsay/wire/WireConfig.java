@@ -15,72 +15,61 @@ public final class WireConfig {
     /** No label, no encryption, no compression; Serf above: the default. */
     public static final WireConfig PLAIN = new WireConfig(new Builder());
 
-    private final byte[] label;
-    private final boolean skipInboundLabelCheck;
-    private final @Nullable Keyring keyring;
-    private final boolean verifyIncoming;
-    private final boolean verifyOutgoing;
-    private final boolean compress;
-    private final boolean serf;
+    /** A copy that nobody changes. */
+    private final Builder values;
 
     private WireConfig(Builder values) {
-        this.label = values.label;
-        this.skipInboundLabelCheck = values.skipInboundLabelCheck;
-        this.keyring = values.keyring;
-        this.verifyIncoming = values.verifyIncoming;
-        this.verifyOutgoing = values.verifyOutgoing;
-        this.compress = values.compress;
-        this.serf = values.serf;
+        this.values = values;
     }
 
     /** Returns a builder that starts with these values. */
     public Builder toBuilder() {
-        return new Builder(this);
+        return new Builder(values);
     }
 
     /** Returns the label's bytes; empty if there is none. See {@link Builder#label}. */
     public Bytes label() {
-        return Bytes.of(label);
+        return Bytes.of(values.label);
     }
 
     /** See {@link Builder#skipInboundLabelCheck}. */
     public boolean skipInboundLabelCheck() {
-        return skipInboundLabelCheck;
+        return values.skipInboundLabelCheck;
     }
 
     /** Null without encryption; see {@link Builder#keyring}. */
     public @Nullable Keyring keyring() {
-        return keyring;
+        return values.keyring;
     }
 
     /** See {@link Builder#verifyIncoming}. */
     public boolean verifyIncoming() {
-        return verifyIncoming;
+        return values.verifyIncoming;
     }
 
     /** See {@link Builder#verifyOutgoing}. */
     public boolean verifyOutgoing() {
-        return verifyOutgoing;
+        return values.verifyOutgoing;
     }
 
     /** See {@link Builder#compress}. */
     public boolean compress() {
-        return compress;
+        return values.compress;
     }
 
     /** See {@link Builder#serf}. */
     public boolean serf() {
-        return serf;
+        return values.serf;
     }
 
     /** Returns the keys to send with; null if outgoing messages are not encrypted. */
     @Nullable Keyring encrypting() {
-        return verifyOutgoing ? keyring : null;
+        return values.verifyOutgoing ? values.keyring : null;
     }
 
     /** Returns the label's bytes without a copy. The caller must not change them. */
     byte[] labelBytes() {
-        return label;
+        return values.label;
     }
 
     /** Returns the most that label, encryption and checksum add to a packet. Compression never adds anything. */
@@ -102,7 +91,7 @@ public final class WireConfig {
         /** Begins with {@link WireConfig#PLAIN}. */
         public Builder() {}
 
-        private Builder(WireConfig from) {
+        private Builder(Builder from) {
             this.label = from.label;
             this.skipInboundLabelCheck = from.skipInboundLabelCheck;
             this.keyring = from.keyring;
@@ -185,7 +174,7 @@ public final class WireConfig {
 
         /** Returns the configuration. */
         public WireConfig build() {
-            return new WireConfig(this);
+            return new WireConfig(new Builder(this));
         }
     }
 }
