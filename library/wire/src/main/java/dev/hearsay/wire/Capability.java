@@ -5,6 +5,7 @@ import dev.hearsay.core.membership.Peers;
 import dev.hearsay.core.state.StateConfig;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -16,65 +17,59 @@ public enum Capability {
      * It skips extension frames ({@code Message.Extension}) of versions and kinds it does not know, so
      * they may be sent to it.
      */
-    EXTENSION_FRAMES("extension-frames"),
+    EXTENSION_FRAMES,
 
     /** See {@link Peers.Ability#GUARDS}. */
-    GUARDS("guards"),
+    GUARDS,
 
     /** See {@link Peers.Ability#DIFFERENCES}. */
-    DIFFERENCES("differences"),
+    DIFFERENCES,
 
     /** See {@link Peers.Ability#STATE}. */
-    STATE("state"),
+    STATE,
 
     /** See {@link Peers.Ability#HEARTBEATS}. Only a member that judges by heartbeats announces it. */
-    HEARTBEATS("heartbeats"),
+    HEARTBEATS,
     /** See {@link Peers.Ability#COMPACT_ACKS}. */
-    COMPACT_ACKS("compact-acks"),
+    COMPACT_ACKS,
 
     /** It accepts connections from members, which carry requests and topics. */
-    LINKS("links"),
+    LINKS,
 
     /** It votes on claims, and on leases if it is a voter. */
-    LEASES("leases"),
+    LEASES,
 
     /** It reads the headers of requests. Only a member with an interceptor announces it. */
-    REQUEST_HEADERS("request-headers"),
+    REQUEST_HEADERS,
 
     /** It keeps tickets for counters and sets, and its clears say which counts they have seen. */
-    TICKETS("tickets"),
+    TICKETS,
 
     /**
      * It relays connections between other members, and accepts relayed connections unless its certificates bind names.
      */
-    TUNNELS("tunnels"),
+    TUNNELS,
 
     /** It passes on a batch whose route has more than 32 members. No member asks, but the constant keeps its bit. */
-    LONG_ROUTES("long-routes"),
+    LONG_ROUTES,
 
     /** See {@link Peers.Ability#WAVES}. */
-    WAVES("waves"),
+    WAVES,
 
     /** It answers requests about shared state on those connections. Only members of 0.10.0 ask. */
-    STATE_LINKS("state-links"),
+    STATE_LINKS,
 
     /** Its maps of partitions can follow {@link Trailer#NOT_SERVING}, and it takes turns at locks. Only members of 0.10.0 ask. */
-    SERVING("serving"),
+    SERVING,
 
     /** See {@link Peers.Ability#BUSY_NOTICES}. */
-    BUSY_NOTICES("busy-notices");
+    BUSY_NOTICES;
 
     private static final Set<Capability> OURS =
             Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(HEARTBEATS, REQUEST_HEADERS)));
 
     private static final Set<Capability> WITH_HEARTBEATS =
             Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(REQUEST_HEADERS)));
-
-    private final String text;
-
-    Capability(String text) {
-        this.text = text;
-    }
 
     /** Returns the capabilities of a member of this release that probes, as an immutable set in the order of the bits. */
     public static Set<Capability> ours() {
@@ -98,6 +93,6 @@ public enum Capability {
 
     /** Returns its name in lower case. */
     public String text() {
-        return text;
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }
