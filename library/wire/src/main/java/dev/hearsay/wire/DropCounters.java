@@ -1,5 +1,8 @@
 package dev.hearsay.wire;
 
+import java.util.Arrays;
+import java.util.stream.Collectors;
+
 /**
  * How often something was dropped, by reason. One owner thread writes and reads.
  *
@@ -28,11 +31,7 @@ public final class DropCounters {
 
     /** Returns the sum over all reasons. */
     public long total() {
-        long sum = 0;
-        for (long value : values) {
-            sum += value;
-        }
-        return sum;
+        return Arrays.stream(values).sum();
     }
 
     /**
@@ -41,15 +40,9 @@ public final class DropCounters {
      */
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder();
-        for (DropReason reason : DropReason.values()) {
-            if (get(reason) > 0) {
-                text.append(text.length() == 0 ? "" : " ")
-                        .append(reason)
-                        .append('=')
-                        .append(get(reason));
-            }
-        }
-        return text.toString();
+        return Arrays.stream(DropReason.values())
+                .filter(reason -> get(reason) > 0)
+                .map(reason -> reason + "=" + get(reason))
+                .collect(Collectors.joining(" "));
     }
 }

@@ -3,6 +3,7 @@ package dev.hearsay.wire;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.function.Consumer;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
@@ -33,7 +34,9 @@ final class Encryption {
     private static final int UNPADDED = 1;
     private static final int MAX_PADDING = 16;
 
-    private final Nonces nonces;
+    /** Fills an array with a nonce that was never used under the key: random in production, fixed in tests. */
+    private final Consumer<byte[]> nonces;
+
     private final byte[] nonce = new byte[NONCE];
 
     /** The keyring seen last, and its keys with their ciphers. */
@@ -56,7 +59,7 @@ final class Encryption {
         this(new SecureRandom()::nextBytes);
     }
 
-    Encryption(Nonces nonces) {
+    Encryption(Consumer<byte[]> nonces) {
         this.nonces = nonces;
     }
 
@@ -76,7 +79,7 @@ final class Encryption {
      */
     int encrypt(Keyring with, byte[] bytes, int start, int end, int headerLength, byte[] label) {
         use(with);
-        nonces.next(nonce);
+        nonces.accept(nonce);
         bytes[start] = UNPADDED;
         System.arraycopy(nonce, 0, bytes, start + 1, NONCE);
         try {
