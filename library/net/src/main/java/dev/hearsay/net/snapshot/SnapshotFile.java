@@ -38,7 +38,6 @@ public final class SnapshotFile {
     private final SnapshotWriter writer;
     private final AtomicLong notRecorded = new AtomicLong();
 
-    private final Object lock = new Object();
     private Map<String, Change> changes = new LinkedHashMap<>();
     private long clock;
     private long eventClock;
@@ -86,7 +85,7 @@ public final class SnapshotFile {
                         file);
             }
             SnapshotFile snapshot = new SnapshotFile(file, remembered, disk);
-            Thread thread = threads.newThread(() -> snapshot.writer.run(snapshot::take));
+            Thread thread = threads.newThread(() -> snapshot.writer.run(snapshot));
             thread.setName("hearsay-snapshot-" + file.getFileName());
             thread.start();
             return snapshot;
@@ -163,15 +162,13 @@ public final class SnapshotFile {
      * @param eventClockNow of the last user event that was delivered
      * @param queryClockNow of the last query that was delivered
      */
-    public void clocks(long clockNow, long eventClockNow, long queryClockNow) {
-        synchronized (lock) {
-            if (!left && (clockNow > clock || eventClockNow > eventClock || queryClockNow > queryClock)) {
-                clock = Math.max(clock, clockNow);
-                eventClock = Math.max(eventClock, eventClockNow);
-                queryClock = Math.max(queryClock, queryClockNow);
-                clocksMoved = true;
-                lock.notifyAll();
-            }
+    public synchronized void clocks(long clockNow, long eventClockNow, long queryClockNow) {
+        if (!left && (clockNow > clock || eventClockNow > eventClock || queryClockNow > queryClock)) {
+            clock = Math.max(clock, clockNow);
+            eventClock = Math.max(eventClock, eventClockNow);
+            queryClock = Math.max(queryClock, queryClockNow);
+            clocksMoved = true;
+            notifyAll();
         }
     }
 
@@ -179,11 +176,9 @@ public final class SnapshotFile {
      * Records at once that this node leaves, and nothing after it. The next start rejoins only with
      * {@code rejoinAfterLeave}.
      */
-    public void leave() {
-        synchronized (lock) {
-            left = true;
-            lock.notifyAll();
-        }
+    public synchronized void leave() {
+        left = true;
+        notifyAll();
     }
 
     /**
@@ -191,11 +186,9 @@ public final class SnapshotFile {
      *
      * @return completes, never with a failure, when the file is on the disk, or the disk has refused it
      */
-    public CompletableFuture<Void> close() {
-        synchronized (lock) {
-            closing = true;
-            lock.notifyAll();
-        }
+    public synchronized CompletableFuture<Void> close() {
+        closing = true;
+        notifyAll();
         return writer.ended();
     }
 
@@ -214,19 +207,17 @@ public final class SnapshotFile {
         return notRecorded.get();
     }
 
-    private void change(String name, Change change) {
-        synchronized (lock) {
-            if (left) {
-                return;
-            }
-            boolean room = changes.size() < SnapshotReader.MAX_NAMES || changes.containsKey(name);
-            if (!room || !fitsLine(name)) {
-                notRecorded.incrementAndGet();
-                return;
-            }
-            changes.put(name, change);
-            lock.notifyAll();
+    private synchronized void change(String name, Change change) {
+        if (left) {
+            return;
         }
+        boolean room = changes.size() < SnapshotReader.MAX_NAMES || changes.containsKey(name);
+        if (!room || !fitsLine(name)) {
+            notRecorded.incrementAndGet();
+            return;
+        }
+        changes.put(name, change);
+        notifyAll();
     }
 
     /** Returns whether a name is safe to write. With a line break in its name, any member could write "leave". */
@@ -242,25 +233,23 @@ public final class SnapshotFile {
      * @param due not before; a goodbye and the end do not wait for it. The clock of {@link System#nanoTime}
      * @param behind whether there is something to write anyway
      */
-    private Batch take(long due, boolean behind) throws InterruptedException {
-        synchronized (lock) {
-            while (!closing && left == goodbyeTaken) {
-                boolean idle = !behind && changes.isEmpty() && !clocksMoved;
-                long early = due - System.nanoTime();
-                if (idle) {
-                    lock.wait();
-                } else if (early > 0) {
-                    lock.wait(early / 1_000_000 + 1);
-                } else {
-                    break;
-                }
+    synchronized Batch take(long due, boolean behind) throws InterruptedException {
+        while (!closing && left == goodbyeTaken) {
+            boolean idle = !behind && changes.isEmpty() && !clocksMoved;
+            long early = due - System.nanoTime();
+            if (idle) {
+                wait();
+            } else if (early > 0) {
+                wait(early / 1_000_000 + 1);
+            } else {
+                break;
             }
-            Batch batch = new Batch(changes, clock, eventClock, queryClock, left, closing);
-            changes = new LinkedHashMap<>();
-            clocksMoved = false;
-            goodbyeTaken = left;
-            return batch;
         }
+        Batch batch = new Batch(changes, clock, eventClock, queryClock, left, closing);
+        changes = new LinkedHashMap<>();
+        clocksMoved = false;
+        goodbyeTaken = left;
+        return batch;
     }
 
     private static String reason(IOException e) {

@@ -54,13 +54,8 @@ final class SnapshotWriter {
         this.behind = remembered.torn() || remembered.ignored() > 0;
     }
 
-    /** Gives the writer its next batch, and blocks until one is due. */
-    interface Source {
-        Batch take(long due, boolean behind) throws InterruptedException;
-    }
-
     /** Writes until the last batch. */
-    void run(Source source) {
+    void run(SnapshotFile source) {
         try (disk) {
             long due = after(behind ? FLUSH_MILLIS : 0);
             boolean last = false;

@@ -46,7 +46,7 @@ public final class StoreWriter implements StateStore {
     private final StoreConditions conditions;
     private final Upkeep upkeep = new Upkeep(System.nanoTime());
 
-    /** Its monitor guards it and {@link #over}, and the thread sleeps there. */
+    /** This writer's monitor guards it and {@link #over}, and the thread sleeps there. */
     private final WriteQueue queue;
 
     /** Why the writer has ended; null while it runs. */
@@ -147,45 +147,35 @@ public final class StoreWriter implements StateStore {
     }
 
     @Override
-    public void mark(long height) {
-        synchronized (queue) {
-            queue.setDropped(height);
-        }
+    public synchronized void mark(long height) {
+        queue.setDropped(height);
     }
 
     @Override
-    public void begin(Set<Long> writers) {
-        synchronized (queue) {
-            queue.setReplicas(writers);
-        }
+    public synchronized void begin(Set<Long> writers) {
+        queue.setReplicas(writers);
     }
 
     /** Throws {@link StoreOverrun} if too many own writes wait already. */
     @Override
-    public void admit() {
-        synchronized (queue) {
-            if (queue.waiters() >= MAX_WAITING) {
-                throw new StoreOverrun(queue.waiters() + " writes wait for the state store " + name
-                        + ": try again later, the disk is slower than this member writes");
-            }
+    public synchronized void admit() {
+        if (queue.waiters() >= MAX_WAITING) {
+            throw new StoreOverrun(queue.waiters() + " writes wait for the state store " + name
+                    + ": try again later, the disk is slower than this member writes");
         }
     }
 
     @Override
-    public void changed(EntryId id, @Nullable Entry after) {
-        synchronized (queue) {
-            if (queue.change(id, after)) {
-                queue.notifyAll();
-            }
+    public synchronized void changed(EntryId id, @Nullable Entry after) {
+        if (queue.change(id, after)) {
+            notifyAll();
         }
     }
 
     @Override
-    public void synced(long stamp) {
-        synchronized (queue) {
-            if (queue.setSynced(stamp)) {
-                queue.notifyAll();
-            }
+    public synchronized void synced(long stamp) {
+        if (queue.setSynced(stamp)) {
+            notifyAll();
         }
     }
 
@@ -202,11 +192,11 @@ public final class StoreWriter implements StateStore {
 
     private void await(Waiter waiter) {
         IOException why;
-        synchronized (queue) {
+        synchronized (this) {
             why = over;
             if (why == null) {
                 queue.add(waiter);
-                queue.notifyAll();
+                notifyAll();
             }
         }
         if (why == null) {
@@ -219,25 +209,21 @@ public final class StoreWriter implements StateStore {
 
     /** Writes the remaining changes and ends. Completes normally even if the disk refuses them. */
     @Override
-    public CompletableFuture<Void> close() {
-        synchronized (queue) {
-            queue.close();
-            queue.notifyAll();
-        }
+    public synchronized CompletableFuture<Void> close() {
+        queue.close();
+        notifyAll();
         return ended;
     }
 
     @Override
-    public Map<String, Long> figures() {
+    public synchronized Map<String, Long> figures() {
         Map<String, Long> figures = new LinkedHashMap<>();
         figures.put("store_writes", writes.get());
         figures.put("store_batches", batches.get());
         figures.put("store_failures", failures.get());
         figures.put("store_bytes", bytes);
         figures.put("store_damaged", kept.damaged());
-        synchronized (queue) {
-            figures.put("store_pending", (long) queue.pending() + queue.refused());
-        }
+        figures.put("store_pending", (long) queue.pending() + queue.refused());
         return figures;
     }
 
@@ -269,17 +255,13 @@ public final class StoreWriter implements StateStore {
         }
     }
 
-    private Step awaitRound() throws InterruptedException {
-        synchronized (queue) {
-            long since = System.nanoTime();
-            for (long left = queue.sleepNanos(since, since);
-                    left > 0;
-                    left = queue.sleepNanos(since, System.nanoTime())) {
-                queue.wait(TimeUnit.NANOSECONDS.toMillis(left) + 1);
-            }
-            awaited = false;
-            return queue.begin(System.nanoTime());
+    private synchronized Step awaitRound() throws InterruptedException {
+        long since = System.nanoTime();
+        for (long left = queue.sleepNanos(since, since); left > 0; left = queue.sleepNanos(since, System.nanoTime())) {
+            wait(TimeUnit.NANOSECONDS.toMillis(left) + 1);
         }
+        awaited = false;
+        return queue.begin(System.nanoTime());
     }
 
     /** Does the writes of a round. */
@@ -290,7 +272,7 @@ public final class StoreWriter implements StateStore {
             while (step instanceof Write write) {
                 IOException failure = missing == null ? tryWrite(write) : missing;
                 int refused;
-                synchronized (queue) {
+                synchronized (this) {
                     step = queue.onResult(write, failure, System.nanoTime());
                     refused = queue.refused();
                 }
@@ -309,7 +291,7 @@ public final class StoreWriter implements StateStore {
         }
         Answer answer = (Answer) step;
         if (answer.ofAll() != null) {
-            synchronized (queue) {
+            synchronized (this) {
                 queue.onFailureReported(answer.batch(), System.nanoTime());
             }
         }
@@ -348,7 +330,7 @@ public final class StoreWriter implements StateStore {
     /** Ends the writer, and fails all that wait for it. */
     private void end(IOException why) {
         Remains remains;
-        synchronized (queue) {
+        synchronized (this) {
             over = why;
             remains = queue.end();
         }
