@@ -1,7 +1,6 @@
 package dev.hearsay.net.host;
 
 import dev.hearsay.net.host.LocalAddress.Link;
-import dev.hearsay.node.runtime.Endpoints;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -35,9 +34,9 @@ public record AddressChoice(@Nullable LocalAddress chosen, String reason, List<L
             .thenComparing(each -> !each.inside());
 
     /** Documentation addresses (RFC 5737 and 3849). No machine has them, so only the default route leads there. */
-    static final InetAddress SOMEWHERE = ip(192, 0, 2, 1);
+    static final InetAddress SOMEWHERE = InetAddress.ofLiteral("192.0.2.1");
 
-    static final InetAddress SOMEWHERE_V6 = ip(0x20, 0x01, 0x0D, 0xB8, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1);
+    static final InetAddress SOMEWHERE_V6 = InetAddress.ofLiteral("2001:db8::1");
 
     /**
      * Chooses the address.
@@ -120,13 +119,5 @@ public record AddressChoice(@Nullable LocalAddress chosen, String reason, List<L
 
     private static boolean sameLink(LocalAddress one, @Nullable LocalAddress other) {
         return other != null && one.iface().equals(other.iface());
-    }
-
-    private static InetAddress ip(int... octets) {
-        byte[] bytes = new byte[octets.length];
-        for (int i = 0; i < bytes.length; i++) {
-            bytes[i] = (byte) octets[i];
-        }
-        return Endpoints.toIp(bytes);
     }
 }

@@ -3,6 +3,7 @@ package dev.hearsay.net.snapshot;
 import dev.hearsay.core.Address;
 import dev.hearsay.net.snapshot.SnapshotContent.Known;
 import io.netty.util.NetUtil;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -43,8 +44,6 @@ final class SnapshotReader {
 
     /** Longest name that is written, in bytes of UTF-8, so that its line can be read again. */
     static final int MAX_NAME_BYTES = MAX_LINE_BYTES - 64;
-
-    private static final int BUFFER_BYTES = 1 << 14;
 
     /** Serf takes this line for a comment. */
     static final String FAILED = "# failed: ";
@@ -118,21 +117,16 @@ final class SnapshotReader {
     }
 
     private void lines(InputStream in) throws IOException {
-        byte[] buffer = new byte[BUFFER_BYTES];
-        byte[] line = new byte[MAX_LINE_BYTES];
+        InputStream buffered = new BufferedInputStream(in);
+        // One byte beyond the limit shows that the line is too long.
+        byte[] line = new byte[MAX_LINE_BYTES + 1];
         int length = 0;
-        for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-            for (int i = 0; i < count; i++) {
-                if (buffer[i] == '\n') {
-                    line(line, length);
-                    length = 0;
-                } else {
-                    if (length < MAX_LINE_BYTES) {
-                        line[length] = buffer[i];
-                    }
-                    // One byte beyond the limit shows that the line is too long.
-                    length = Math.min(length + 1, MAX_LINE_BYTES + 1);
-                }
+        for (int next = buffered.read(); next >= 0; next = buffered.read()) {
+            if (next == '\n') {
+                line(line, length);
+                length = 0;
+            } else if (length < line.length) {
+                line[length++] = (byte) next;
             }
         }
         if (length > 0) {

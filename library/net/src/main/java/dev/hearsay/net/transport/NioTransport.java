@@ -11,7 +11,6 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
-import java.net.SocketOption;
 import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.ServerSocketChannel;
@@ -20,8 +19,9 @@ import jdk.net.ExtendedSocketOptions;
 
 /** The JDK's sockets. They work everywhere, with one system call for each datagram. */
 final class NioTransport implements Transport {
-    /** {@code jdk.net.ExtendedSocketOptions.IP_DONTFRAGMENT}, which Java has from 19 on. */
-    private static final String DONT_FRAGMENT = "IP_DONTFRAGMENT";
+    /** A trimmed runtime may lack the module. */
+    private static final boolean HAS_EXTENDED_OPTIONS =
+            ModuleLayer.boot().findModule("jdk.net").isPresent();
 
     @Override
     @SuppressWarnings("deprecation") // Netty 4.1 lacks the replacement.
@@ -45,22 +45,14 @@ final class NioTransport implements Transport {
         try {
             socket.setOption(StandardSocketOptions.SO_RCVBUF, SOCKET_BUFFER);
             socket.setOption(StandardSocketOptions.SO_SNDBUF, SOCKET_BUFFER);
-            allowFragments(socket);
+            if (HAS_EXTENDED_OPTIONS && socket.supportedOptions().contains(ExtendedSocketOptions.IP_DONTFRAGMENT)) {
+                socket.setOption(ExtendedSocketOptions.IP_DONTFRAGMENT, false);
+            }
             int port = socket.bind(address).socket().getLocalPort();
             return new BoundSocket<>(port, () -> new NioPacketSocket(socket), socket::isRegistered, socket);
         } catch (IOException e) {
             socket.close();
             throw e;
-        }
-    }
-
-    private static void allowFragments(DatagramChannel socket) throws IOException {
-        for (SocketOption<?> option : socket.supportedOptions()) {
-            if (option.name().equals(DONT_FRAGMENT)) {
-                @SuppressWarnings("unchecked") // Its type is documented.
-                SocketOption<Boolean> dontFragment = (SocketOption<Boolean>) option;
-                socket.setOption(dontFragment, false);
-            }
         }
     }
 
@@ -85,8 +77,8 @@ final class NioTransport implements Transport {
     @Override
     public void keepAlive(Channel channel, int idleSeconds) {
         channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
-        // A trimmed runtime may lack the module. Netty skips options that the system lacks.
-        if (ModuleLayer.boot().findModule("jdk.net").isPresent()) {
+        // Netty skips options that the system lacks.
+        if (HAS_EXTENDED_OPTIONS) {
             channel.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), idleSeconds);
             channel.config()
                     .setOption(
