@@ -41,7 +41,7 @@ public record Identity(String name, Address address, Bytes meta, Versions versio
         return new Message.Alive(name, incarnation, address, meta, versions);
     }
 
-    static void checkMeta(Bytes meta) {
+    public static void checkMeta(Bytes meta) {
         if (meta.length() > MAX_META_BYTES) {
             throw new IllegalArgumentException(
                     "meta has " + meta.length() + " bytes: must be at most " + MAX_META_BYTES);

@@ -102,10 +102,7 @@ public final class NetMemberlist extends NetCluster implements MemberlistCluster
     @Override
     public CompletableFuture<Void> meta(Bytes meta) {
         Objects.requireNonNull(meta, "meta is null");
-        if (meta.length() > Identity.MAX_META_BYTES) {
-            throw new IllegalArgumentException(
-                    "meta has " + meta.length() + " bytes: must be at most " + Identity.MAX_META_BYTES);
-        }
+        Identity.checkMeta(meta);
         return updateMeta(meta);
     }
 

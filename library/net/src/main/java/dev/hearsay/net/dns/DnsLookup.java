@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -86,13 +87,13 @@ public final class DnsLookup implements AutoCloseable {
         this.asksJvm = asksJvm;
     }
 
-    private DnsNameResolver dns() throws IOException {
-        DnsNameResolver made = resolver;
-        if (made == null) {
-            made = make();
-            resolver = made;
+    private <T> CompletableFuture<T> askDns(Function<DnsNameResolver, Future<T>> question) {
+        try {
+            resolver = resolver == null ? make() : resolver;
+            return toStage(question.apply(resolver));
+        } catch (IOException | IllegalArgumentException e) {
+            return CompletableFuture.failedFuture(e);
         }
-        return made;
     }
 
     private DnsNameResolver make() throws IOException {
@@ -149,24 +150,13 @@ public final class DnsLookup implements AutoCloseable {
         String key = name.toLowerCase(Locale.ROOT);
         List<InetAddress> known = new ArrayList<>(hosts.ipv4Entries().getOrDefault(key, List.of()));
         known.addAll(hosts.ipv6Entries().getOrDefault(key, List.of()));
-        if (!known.isEmpty()) {
-            return CompletableFuture.completedFuture(known);
-        }
-        try {
-            return toStage(dns().resolveAll(name));
-        } catch (IOException | IllegalArgumentException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        return known.isEmpty() ? askDns(dns -> dns.resolveAll(name)) : CompletableFuture.completedFuture(known);
     }
 
     /** Finds the targets of a name's SRV records, in the order in which to try them. Fails if there are none. */
     public CompletableFuture<List<Service>> services(String name) {
-        try {
-            return toStage(dns().resolveAll(new DefaultDnsQuestion(name, DnsRecordType.SRV)))
-                    .thenApply(DnsLookup::services);
-        } catch (IOException | IllegalArgumentException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        return askDns(dns -> dns.resolveAll(new DefaultDnsQuestion(name, DnsRecordType.SRV)))
+                .thenApply(DnsLookup::services);
     }
 
     private static List<Service> services(List<DnsRecord> records) {
