@@ -4,16 +4,7 @@ import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.membership.Member;
 
 /** Routes what comes over streams to its component, and decides nothing itself. */
-final class StreamRouter {
-    private final Node node;
-    private final Router packets;
-
-    /** @param packets receives the messages that may also come in packets */
-    StreamRouter(Node node, Router packets) {
-        this.node = node;
-        this.packets = packets;
-    }
-
+record StreamRouter(Node node) {
     /** Routes the failure of a stream that this node opened. */
     void onFailed(long stream, StreamFailure failure, String detail, long now, Outbox out) {
         if (node.detector.owns(stream)) {
@@ -39,7 +30,7 @@ final class StreamRouter {
             case StreamMessage.StreamAck _ -> node.counters.count(Counter.STREAMS_UNEXPECTED);
             case StreamMessage.StreamUser user -> {
                 // A stream does not name its sender, and the layer above does not care.
-                packets.onPacket(node.membership.self().address(), user.message(), now, out);
+                node.router.onPacket(node.membership.self().address(), user.message(), now, out);
             }
             case StreamMessage.Guard guard -> node.guards.onRequest(stream, guard, now, out);
             case StreamMessage.StateExchange state -> node.state.onRequest(stream, state.frame(), now, out);

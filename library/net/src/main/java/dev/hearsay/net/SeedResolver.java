@@ -17,24 +17,13 @@ import java.util.stream.Stream;
  * {@code _service._proto.name} for the targets of its SRV records.
  *
  * <p>DNS is asked first, bypassing the JVM's cache. The JVM's resolver gets the names that DNS does not know.
+ *
+ * @param threads where a look-up may block
+ * @param dns begins a look-up
  */
-final class SeedResolver {
+record SeedResolver(Executor threads, Supplier<DnsLookup> dns) {
     /** Most addresses tried of one DNS name; the rest are ignored: one answer is enough to join. */
     static final int MAX_ADDRESSES_PER_SEED = 32;
-
-    private final Executor threads;
-    private final Supplier<DnsLookup> dns;
-
-    /**
-     * Makes a resolver.
-     *
-     * @param threads where a look-up may block
-     * @param dns begins a look-up
-     */
-    SeedResolver(Executor threads, Supplier<DnsLookup> dns) {
-        this.threads = threads;
-        this.dns = dns;
-    }
 
     /**
      * Finds a seed's addresses, at least one. There is no timeout beyond the system resolver's.

@@ -11,33 +11,23 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The allow-list is about the addresses that members announce, as in memberlist; it filters no packets. Beyond
  * memberlist, a packet cannot make this node send to an address outside the list. Immutable.
+ *
+ * @param allowed where members may live; null for anywhere (memberlist {@code CIDRsAllowed})
+ * @param validateNames whether a name has to consist of 1 to {@value #MAX_NAME_LENGTH} of {@code A-Z a-z 0-9 - .}
+ *     (Serf {@code ValidateNodeNames})
+ * @param next decides about what these rules let pass
  */
-public final class AdmissionRules implements AdmissionCheck {
+public record AdmissionRules(@Nullable AllowList allowed, boolean validateNames, AdmissionCheck next)
+        implements AdmissionCheck {
     /** Most characters of a name that is validated (Serf {@code MaxNodeNameLength}). */
     public static final int MAX_NAME_LENGTH = 128;
 
     /** Admits any member from any address. */
     public static final AdmissionRules NONE = new AdmissionRules(null, false);
 
-    private final @Nullable AllowList allowed;
-    private final boolean validateNames;
-    private final AdmissionCheck next;
-
-    /**
-     * Makes the rules.
-     *
-     * @param allowed where members may live; null for anywhere (memberlist {@code CIDRsAllowed})
-     * @param validateNames whether a name has to consist of 1 to {@value #MAX_NAME_LENGTH} of {@code A-Z a-z 0-9 - .}
-     *     (Serf {@code ValidateNodeNames})
-     */
+    /** Makes rules that no others follow. */
     public AdmissionRules(@Nullable AllowList allowed, boolean validateNames) {
         this(allowed, validateNames, ANYBODY);
-    }
-
-    private AdmissionRules(@Nullable AllowList allowed, boolean validateNames, AdmissionCheck next) {
-        this.allowed = allowed;
-        this.validateNames = validateNames;
-        this.next = next;
     }
 
     /** Returns these rules, followed by others. */

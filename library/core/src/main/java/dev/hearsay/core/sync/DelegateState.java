@@ -22,32 +22,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the state of the layer above memberlist to an exchange, and merges the other side's. That layer is Serf or the
- * application.
+ * application. Serf's components are used only if the delegate is Serf.
  */
-public final class DelegateState {
-    private final NodeDelegate delegate;
-    private final Membership membership;
-    private final Intents intents;
-    private final UserEvents events;
-    private final QueryBuffer queries;
-    private final Counters counters;
-
-    /** Takes Serf's components, which are used only if the delegate is Serf. */
-    public DelegateState(
-            NodeDelegate delegate,
-            Membership membership,
-            Intents intents,
-            UserEvents events,
-            QueryBuffer queries,
-            Counters counters) {
-        this.delegate = delegate;
-        this.membership = membership;
-        this.intents = intents;
-        this.events = events;
-        this.queries = queries;
-        this.counters = counters;
-    }
-
+public record DelegateState(
+        NodeDelegate delegate,
+        Membership membership,
+        Intents intents,
+        UserEvents events,
+        QueryBuffer queries,
+        Counters counters) {
     /** Returns the state for a full push/pull; null if there is none. */
     StreamMessage.@Nullable UpperState state(boolean join, Call call) {
         if (delegate.serf()) {

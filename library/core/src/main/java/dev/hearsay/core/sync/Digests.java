@@ -10,19 +10,9 @@ import java.util.function.Predicate;
  * Finds out in a few bytes whether two member lists differ, and where. A hash of the name splits the members into parts,
  * and the sums of the parts are compared. Smaller parts mean fewer equal members to send, but more sums.
  */
-final class Digests {
+record Digests(SummedTable table, DelegateState above, UnsharedFailures failures) {
     /** The cheapest number of parts grows with the square root of the members. This factor suits a few differences. */
     private static final int PARTS_PER_ROOT = 16;
-
-    private final SummedTable table;
-    private final DelegateState above;
-    private final UnsharedFailures failures;
-
-    Digests(SummedTable table, DelegateState above, UnsharedFailures failures) {
-        this.failures = failures;
-        this.table = table;
-        this.above = above;
-    }
 
     /** Returns a digest with only the total sum. */
     Digest brief() {
