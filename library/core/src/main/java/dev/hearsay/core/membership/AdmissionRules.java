@@ -3,6 +3,7 @@ package dev.hearsay.core.membership;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Identity;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,8 @@ public record AdmissionRules(@Nullable AllowList allowed, boolean validateNames,
 
     /** Admits any member from any address. */
     public static final AdmissionRules NONE = new AdmissionRules(null, false);
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9.-]{1," + MAX_NAME_LENGTH + "}");
 
     /** Makes rules that no others follow. */
     public AdmissionRules(@Nullable AllowList allowed, boolean validateNames) {
@@ -47,7 +50,7 @@ public record AdmissionRules(@Nullable AllowList allowed, boolean validateNames,
                     + self.address().host()
                     + ", the one it listens on or advertises");
         }
-        if (validateNames && !valid(self.name())) {
+        if (validateNames && !NAME.matcher(self.name()).matches()) {
             throw new IllegalArgumentException("name '" + self.name() + "' is refused because names are validated: it "
                     + "must consist of 1 to " + MAX_NAME_LENGTH + " of A-Z, a-z, 0-9, '-' and '.'");
         }
@@ -88,7 +91,7 @@ public record AdmissionRules(@Nullable AllowList allowed, boolean validateNames,
      * networks.
      */
     private @Nullable String broken(MemberClaim claim) {
-        if (validateNames && !valid(claim.node())) {
+        if (validateNames && !NAME.matcher(claim.node()).matches()) {
             return "the name '" + printable(claim.node()) + "' must consist of 1 to " + MAX_NAME_LENGTH
                     + " of A-Z, a-z, 0-9, '-' and '.'";
         }
@@ -101,21 +104,6 @@ public record AdmissionRules(@Nullable AllowList allowed, boolean validateNames,
 
     /** Masks control characters, because a stranger chose the name and it will appear in a log. */
     private static String printable(String name) {
-        StringBuilder text = new StringBuilder();
-        for (int i = 0; i < name.length(); i++) {
-            text.append(name.charAt(i) < ' ' || name.charAt(i) == 0x7F ? '?' : name.charAt(i));
-        }
-        return text.toString();
-    }
-
-    private static boolean valid(String name) {
-        for (int i = 0; i < name.length(); i++) {
-            char c = name.charAt(i);
-            boolean letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-            if (!letter && (c < '0' || c > '9') && c != '-' && c != '.') {
-                return false;
-            }
-        }
-        return !name.isEmpty() && name.length() <= MAX_NAME_LENGTH;
+        return name.replaceAll("\\p{Cntrl}", "?");
     }
 }

@@ -1,7 +1,9 @@
 package dev.hearsay.core.state;
 
 import dev.hearsay.core.Bytes;
+import dev.hearsay.core.BytesAccess;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
@@ -75,15 +77,9 @@ public final class Views {
 
     /** Returns whether the key has that prefix. */
     public static boolean begins(Bytes key, Bytes prefix) {
-        if (key.length() < prefix.length()) {
-            return false;
-        }
-        for (int i = 0; i < prefix.length(); i++) {
-            if (key.at(i) != prefix.at(i)) {
-                return false;
-            }
-        }
-        return true;
+        int length = prefix.length();
+        return key.length() >= length
+                && Arrays.equals(BytesAccess.array(key), 0, length, BytesAccess.array(prefix), 0, length);
     }
 
     /** Returns the value of a key of a map; null if there is none. */
