@@ -1,6 +1,5 @@
 package dev.hearsay.node.text;
 
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -42,14 +41,6 @@ public final class MistypedVariables {
 
     /** Underscores are no letters, and Spring Boot reads a name with or without some of them. */
     private static boolean isNear(String name, String setting) {
-        String typed = name.replace("_", "");
-        String meant = setting.replace("_", "");
-        if (NearestWord.distance(typed, meant) <= 1) {
-            return true;
-        }
-        // Two swapped letters are one slip.
-        int at = Arrays.mismatch(typed.toCharArray(), meant.toCharArray());
-        return typed.length() == meant.length()
-                && meant.startsWith("" + typed.charAt(at + 1) + typed.charAt(at) + typed.substring(at + 2), at);
+        return NearestWord.distance(name.replace("_", ""), setting.replace("_", "")) <= 1;
     }
 }

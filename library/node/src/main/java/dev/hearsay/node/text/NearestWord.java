@@ -20,22 +20,23 @@ public final class NearestWord {
         return best;
     }
 
-    /** How many letters to change, add or drop (Levenshtein), without regard to case. */
+    /** How many letters to change, add or drop, or neighbors to swap (Damerau), without regard to case. */
     static int distance(String one, String other) {
-        int[] row = new int[other.length() + 1];
-        for (int j = 0; j <= other.length(); j++) {
-            row[j] = j;
-        }
-        for (int i = 1; i <= one.length(); i++) {
-            int diagonal = row[0];
-            row[0] = i;
-            for (int j = 1; j <= other.length(); j++) {
-                boolean same = Character.toLowerCase(one.charAt(i - 1)) == Character.toLowerCase(other.charAt(j - 1));
-                int replaced = diagonal + (same ? 0 : 1);
-                diagonal = row[j];
-                row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
+        int[][] costs = new int[one.length() + 1][other.length() + 1];
+        for (int i = 0; i <= one.length(); i++) {
+            for (int j = 0; j <= other.length(); j++) {
+                if (i == 0 || j == 0) {
+                    costs[i][j] = i + j;
+                    continue;
+                }
+                int replaced = costs[i - 1][j - 1] + (one.regionMatches(true, i - 1, other, j - 1, 1) ? 0 : 1);
+                costs[i][j] = Math.min(replaced, Math.min(costs[i - 1][j], costs[i][j - 1]) + 1);
+                if (one.regionMatches(true, i - 1, other, j - 2, 1)
+                        && one.regionMatches(true, i - 2, other, j - 1, 1)) {
+                    costs[i][j] = Math.min(costs[i][j], costs[i - 2][j - 2] + 1);
+                }
             }
         }
-        return row[other.length()];
+        return costs[one.length()][other.length()];
     }
 }
