@@ -13,20 +13,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Usually an element is known by the bytes that its codec writes today. But JSON lists a field of type {@code Set} or {@code Map} in its
  * order of iteration, which differs between processes. Such an element is <i>unordered</i>: it is the same as another if the two decode to
  * equal values, and their bytes differ only in order.
+ *
+ * @param codec null unless the element is unordered. Decoding again costs less than keeping all values
  */
-final class SetElement {
-    private final Bytes bytes;
-    private final int hash;
-
-    /** Null unless the element is unordered. Decoding again costs less than keeping all values. */
-    private final @Nullable Codec<?> codec;
-
-    private SetElement(Bytes bytes, int hash, @Nullable Codec<?> codec) {
-        this.bytes = bytes;
-        this.hash = hash;
-        this.codec = codec;
-    }
-
+record SetElement(Bytes bytes, int hash, @Nullable Codec<?> codec) {
     /** Returns the element that these bytes stand for. Bytes that the codec cannot read and write stand for themselves. */
     static <E> SetElement of(Codec<E> codec, Bytes stored) {
         try {

@@ -12,23 +12,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The body of one message is its payload. That of several has their payloads, their lengths and their count. Each
  * number has two bytes.
+ *
+ * @param ends where each payload ends in the body
  */
-final class Batch {
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+record Batch(byte[] body, int[] ends) {
     /** The most weight of several messages. More would save little, and logs and inboxes drop whole batches. */
     static final int MAX_WEIGHT = 64 << 10;
 
     /** Counted for each message, so that empty ones are bounded too. */
     private static final int OVERHEAD_BYTES = 128;
-
-    private final byte[] body;
-
-    /** Where each payload ends in the body. */
-    private final int[] ends;
-
-    private Batch(byte[] body, int[] ends) {
-        this.body = body;
-        this.ends = ends;
-    }
 
     /** Shares the payload, which must not change. */
     static Batch of(byte[] payload) {
@@ -80,10 +73,6 @@ final class Batch {
 
     int count() {
         return ends.length;
-    }
-
-    byte[] body() {
-        return body;
     }
 
     int length(int index) {

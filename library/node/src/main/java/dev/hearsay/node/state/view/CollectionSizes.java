@@ -16,8 +16,12 @@ import org.pcollections.TreePSet;
  *
  * <p>Keys expire by the reader's clock, without a change of the state. Their ends are therefore kept in order, and a reader subtracts those
  * that have passed. That takes logarithmic time, and constant time in a collection without expiry.
+ *
+ * @param sizes by the first id of each collection
+ * @param keys of all collections, expired or not
+ * @param firstEnds the first end in each collection that has one, with the collection's first id
  */
-public final class CollectionSizes {
+public record CollectionSizes(TreePMap<EntryId, Size> sizes, int keys, TreePSet<End> firstEnds) {
     /** The sizes of an empty state. */
     public static final CollectionSizes NONE = new CollectionSizes(TreePMap.empty(), 0, Size.EMPTY.ends);
 
@@ -27,7 +31,7 @@ public final class CollectionSizes {
     private static final long NEVER = Long.MAX_VALUE;
 
     /** When a key expires, in milliseconds since 1970. The key is null only in a search, and then stands behind all keys. */
-    private record End(long millis, @Nullable EntryId key) implements Comparable<End> {
+    record End(long millis, @Nullable EntryId key) implements Comparable<End> {
         @Override
         public int compareTo(End other) {
             return millis != other.millis
@@ -36,7 +40,7 @@ public final class CollectionSizes {
         }
     }
 
-    private record Size(int keys, TreePSet<End> ends) {
+    record Size(int keys, TreePSet<End> ends) {
         static final Size EMPTY = new Size(0, TreePSet.empty());
 
         Size plus(End end) {
@@ -56,21 +60,6 @@ public final class CollectionSizes {
                     ? keys
                     : keys - ends.headSet(new End(wallMillis, null), true).size();
         }
-    }
-
-    /** By the first id of each collection. */
-    private final TreePMap<EntryId, Size> sizes;
-
-    /** The keys of all collections, expired or not. */
-    private final int keys;
-
-    /** The first end in each collection that has one, with the collection's first id. */
-    private final TreePSet<End> firstEnds;
-
-    private CollectionSizes(TreePMap<EntryId, Size> sizes, int keys, TreePSet<End> firstEnds) {
-        this.sizes = sizes;
-        this.keys = keys;
-        this.firstEnds = firstEnds;
     }
 
     /**
