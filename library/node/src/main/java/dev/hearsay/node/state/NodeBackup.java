@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.StateBackup;
 import dev.hearsay.api.StoreOverrun;
 import dev.hearsay.api.UnconfirmedWriteException;
+import dev.hearsay.api.internal.NodeTime;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.SharedState;
@@ -25,12 +26,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -262,20 +263,12 @@ final class NodeBackup implements StateBackup, StateImport.Target {
                 return CompletableFuture.failedFuture(cause);
             }
             long millis = cause instanceof StateOverrun overrun ? overrun.retryAfterMillis() : 0;
-            return pause(Math.max(PAUSE_MILLIS, millis)).thenCompose(over -> write(batch));
+            Duration pause = Duration.ofMillis(Math.max(PAUSE_MILLIS, millis));
+            return context.feature(NodeTime.class).after(pause).thenCompose(over -> write(batch));
         });
     }
 
     private static Integer written(List<Entry> entries, SharedState core, long now) {
         return (int) entries.stream().filter(entry -> !entry.deleted()).count();
-    }
-
-    private CompletableFuture<Void> pause(long millis) {
-        CompletableFuture<Void> over = context.promises().make();
-        context.loop()
-                .command(() -> context.loop()
-                        .schedule(
-                                () -> context.promises().complete(over, null), TimeUnit.MILLISECONDS.toNanos(millis)));
-        return over;
     }
 }
