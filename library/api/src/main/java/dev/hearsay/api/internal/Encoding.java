@@ -2,6 +2,7 @@ package dev.hearsay.api.internal;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.RequestType;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The one place that calls an application's codec for its bytes. A codec may return the same array each time, while a member
@@ -28,5 +29,20 @@ public final class Encoding {
     /** The same for a request or its reply, where {@link RequestType#RAW} passes the caller's own array on. */
     public static <V> byte[] ofMessage(Codec<V> codec, V value) {
         return RequestType.RAW.equals(codec) ? codec.encode(value) : of(codec, value);
+    }
+
+    /**
+     * Reads a handler's reply, in which null is zero bytes. Those give null, unless the codec has an empty value of its
+     * own, such as the empty text.
+     */
+    public static <R> @Nullable R decodeReply(Codec<R> codec, byte[] reply) {
+        try {
+            return codec.decode(reply);
+        } catch (RuntimeException e) {
+            if (reply.length == 0) {
+                return null;
+            }
+            throw e;
+        }
     }
 }

@@ -6,7 +6,6 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.internal.Encoding;
 import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.message.RequestType;
-import dev.hearsay.node.callback.HandlerReplies;
 import dev.hearsay.wire.binary.BinaryWriter;
 import java.util.Arrays;
 
@@ -65,7 +64,7 @@ final class Envelope {
         @SuppressWarnings("NullAway") // The caller's future completes with a handler's null.
         public R decode(byte[] envelope) {
             return switch (head(envelope)) {
-                case REPLY -> HandlerReplies.decode(type.reply(), content(envelope));
+                case REPLY -> Encoding.decodeReply(type.reply(), content(envelope));
                 case NOT_STARTED -> throw overloaded(new String(content(envelope), UTF_8));
                 default -> throw new IllegalArgumentException("an entity's reply has the unknown kind " + envelope[0]);
             };

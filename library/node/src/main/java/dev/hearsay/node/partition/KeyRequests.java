@@ -15,7 +15,6 @@ import dev.hearsay.api.message.RequestTimeoutException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.api.partition.Partitions;
-import dev.hearsay.node.callback.HandlerReplies;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.request.Interception;
@@ -233,7 +232,7 @@ final class KeyRequests {
             // An application's codec must not run on the loop.
             context.promises().run(() -> {
                 try {
-                    result.complete(HandlerReplies.decode(type.reply(), bytes));
+                    result.complete(Encoding.decodeReply(type.reply(), bytes));
                 } catch (RuntimeException | Error e) {
                     result.completeExceptionally(e);
                 }

@@ -1,6 +1,7 @@
 package dev.hearsay.node.request;
 
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.internal.Encoding;
 import dev.hearsay.api.message.HandlerFailedException;
 import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.api.message.OverloadedException;
@@ -9,7 +10,6 @@ import dev.hearsay.api.message.RefusedException;
 import dev.hearsay.api.message.RequestException;
 import dev.hearsay.api.message.RequestTimeoutException;
 import dev.hearsay.api.message.RequestType;
-import dev.hearsay.node.callback.HandlerReplies;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.link.Frame;
@@ -298,7 +298,7 @@ final class OutgoingCalls {
                 // An application's codec must not run on the loop.
                 promises.run(() -> {
                     try {
-                        result.complete(HandlerReplies.decode(decoder, body));
+                        result.complete(Encoding.decodeReply(decoder, body));
                     } catch (RuntimeException | Error e) {
                         fail(e);
                     }
