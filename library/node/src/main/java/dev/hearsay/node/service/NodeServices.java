@@ -302,11 +302,11 @@ public final class NodeServices implements Services, HandsOver {
 
     @Override
     public void examine(Checkup checkup) {
-        LoopbackChecks.examine(context.members(), this, checkup);
+        ServiceChecks.examineAddresses(context.members(), this, checkup);
         if (preference.current() != null
                 && context.lifecycle().reads().isOpen()
                 && awaited().isEmpty()) {
-            ZoneChecks.examine(context.members().self(), this, checkup);
+            ServiceChecks.examineRegions(context.members().self(), this, checkup);
         }
     }
 
