@@ -145,7 +145,7 @@ public final class StateLog {
     /** Reports the entries that have returned in this turn. */
     public void endTurn() {
         if (!returned.isEmpty()) {
-            report(
+            conditions.raiseUntilSeen(
                     ConditionKind.ENTRIES_RETURNED,
                     "has received " + returned.size()
                             + " entries that are older than its tombstones, from a member that was away for long. Any that were deleted meanwhile are back: "
@@ -157,15 +157,11 @@ public final class StateLog {
 
     /** Reports that entries were dropped, and where they can be found. */
     public void setAside(List<Entry> entries, String reason, String where) {
-        report(
+        conditions.raiseUntilSeen(
                 ConditionKind.ENTRIES_SET_ASIDE,
                 "drops " + entries.size() + " entries of shared state (" + reason + "): " + names(entries) + ". "
                         + where,
                 "import the backup if you need these entries, and then delete it");
-    }
-
-    private void report(ConditionKind kind, String detail, String remedy) {
-        conditions.raiseUntilSeen(kind, detail, remedy);
     }
 
     private String names(List<Entry> entries) {
