@@ -10,6 +10,7 @@ import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Trailer;
 import java.net.InetSocketAddress;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -138,21 +139,17 @@ public record ClusterMember(
     /** What the local member believes of a member. */
     public enum Status {
         /** It answers. */
-        ALIVE("alive"),
+        ALIVE,
         /** Some member could not reach it, and it has not refuted that yet. Serf's tools show it as alive. */
-        SUSPECT("suspect"),
+        SUSPECT,
         /** It has announced that it is about to leave or to restart; see {@link ClusterMember#restarting}. */
-        LEAVING("leaving"),
+        LEAVING,
         /** It left on purpose. */
-        LEFT("left"),
+        LEFT,
         /** It stopped answering. */
-        FAILED("failed");
+        FAILED;
 
-        private final String text;
-
-        Status(String text) {
-            this.text = text;
-        }
+        private final String text = name().toLowerCase(Locale.ROOT);
 
         /** Returns the lower-case word for the status. */
         public String text() {

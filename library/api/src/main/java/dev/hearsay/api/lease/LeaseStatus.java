@@ -1,6 +1,7 @@
 package dev.hearsay.api.lease;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -22,21 +23,17 @@ public record LeaseStatus(List<Voter> voters, List<Holder> leases, Optional<Stri
     /** Whether a voter votes, or why it does not. */
     public enum State {
         /** It votes. */
-        READY("ready"),
+        READY,
         /** It has started less than the maximum term ago. */
-        STARTING("starting"),
+        STARTING,
         /** It does not answer, is unknown, or runs a release without leases. */
-        UNREACHABLE("unreachable"),
+        UNREACHABLE,
         /** It names other voters, or abstains because other members do. */
-        DISAGREES("disagrees"),
+        DISAGREES,
         /** Its wall clock is or was far from the others', so it renews leases but agrees to no new one. */
-        CLOCK_SKEW("clock-skew");
+        CLOCK_SKEW;
 
-        private final String text;
-
-        State(String text) {
-            this.text = text;
-        }
+        private final String text = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
         /** Returns the lower-case word for the state. */
         public String text() {
