@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class AgentClusterTest {
-    /** New methods of the interface have defaults that throw, so the compiler does not notice a missing one. */
+    /** The compiler does not notice a missing method that has a default. */
     @Test
     void itForwardsWhatTheNodeImplementsUnlessTheDefaultWorks() throws Exception {
         Set<String> inherited = new TreeSet<>();

@@ -3,6 +3,7 @@ package dev.hearsay.agent;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.ClusterMember.Status;
+import dev.hearsay.api.Codec;
 import dev.hearsay.api.Condition;
 import dev.hearsay.api.Conditions;
 import dev.hearsay.api.GracefulLeave;
@@ -11,11 +12,20 @@ import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.KeyResult;
 import dev.hearsay.api.Keys;
 import dev.hearsay.api.MemberEvent;
+import dev.hearsay.api.PoolReport;
 import dev.hearsay.api.QueryListener;
 import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.QueryResult;
+import dev.hearsay.api.Seeds;
+import dev.hearsay.api.ShutdownReport;
 import dev.hearsay.api.State;
 import dev.hearsay.api.UserEvent;
+import dev.hearsay.api.entity.Entities;
+import dev.hearsay.api.message.RequestHandler;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.api.service.Services;
+import dev.hearsay.api.topic.Topic;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.Versions;
 import dev.hearsay.core.coordinate.Coordinate;
@@ -152,6 +162,11 @@ public final class FakeCluster implements Cluster {
         return List.copyOf(members);
     }
 
+    @Override
+    public Optional<ClusterMember> member(String name) {
+        return members.stream().filter(each -> each.name().equals(name)).findFirst();
+    }
+
     /** A seed answers unless its name contains "dead". */
     @Override
     public CompletableFuture<JoinResult> join(Collection<String> seeds, boolean replay) {
@@ -175,6 +190,19 @@ public final class FakeCluster implements Cluster {
     public CompletableFuture<Void> tags(Map<String, String> tags) {
         done.add("tags " + new TreeMap<>(tags));
         return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public CompletableFuture<Void> changeTags(Map<String, String> set, Collection<String> remove) {
+        Map<String, String> tags = new TreeMap<>(self().tags());
+        tags.keySet().removeAll(remove);
+        tags.putAll(set);
+        return tags(tags);
+    }
+
+    @Override
+    public Subscription beforeLeave(Runnable action) {
+        return () -> {};
     }
 
     @Override
@@ -299,7 +327,84 @@ public final class FakeCluster implements Cluster {
         closed.complete(null);
     }
 
+    @Override
+    public void seeds(Seeds seeds) {
+        throw notFaked();
+    }
+
+    @Override
+    public Partitions.Builder partitions() {
+        throw notFaked();
+    }
+
+    @Override
+    public <E> Entities.Builder<E> entities(String name, Entities.Loader<E> loader) {
+        throw notFaked();
+    }
+
+    @Override
+    public Entities<?> entities(String name) {
+        throw notFaked();
+    }
+
+    @Override
+    public <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload) {
+        throw notFaked();
+    }
+
+    @Override
+    public <Q, R> CompletableFuture<Map<String, R>> request(
+            Collection<String> members, int needed, RequestType<Q, R> type, Q payload) {
+        throw notFaked();
+    }
+
+    @Override
+    public <Q> CompletableFuture<Void> send(String member, RequestType<Q, ?> type, Q payload) {
+        throw notFaked();
+    }
+
+    @Override
+    public <Q, R> Subscription onRequestAsync(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
+        throw notFaked();
+    }
+
+    @Override
+    public <T> Topic<T> topic(String name, Codec<T> codec) {
+        throw notFaked();
+    }
+
+    @Override
+    public Services services() {
+        throw notFaked();
+    }
+
+    private static UnsupportedOperationException notFaked() {
+        return new UnsupportedOperationException("the fake cluster lacks this call");
+    }
+
+    private record GivenConditions(List<Condition> current) implements Conditions {
+        @Override
+        public CompletableFuture<PoolReport> examinePool() {
+            return CompletableFuture.failedFuture(notFaked());
+        }
+    }
+
     private static final class IdleLeave implements GracefulLeave {
+        @Override
+        public Subscription onShutdown(AutoCloseable server) {
+            throw notFaked();
+        }
+
+        @Override
+        public Optional<ShutdownReport> report() {
+            return Optional.empty();
+        }
+
+        @Override
+        public CompletableFuture<Void> drainByDefaultDeadlines(Duration spent) {
+            return handOff();
+        }
+
         @Override
         public void timeout(Duration time) {}
 
@@ -332,6 +437,6 @@ public final class FakeCluster implements Cluster {
         if (type == GracefulLeave.class) {
             return type.cast(new IdleLeave());
         }
-        return type == Conditions.class ? type.cast((Conditions) () -> conditions) : Cluster.super.feature(type);
+        return type == Conditions.class ? type.cast(new GivenConditions(conditions)) : Cluster.super.feature(type);
     }
 }

@@ -3,7 +3,6 @@ package dev.hearsay.api;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.entity.Entities;
-import dev.hearsay.api.internal.Refusals;
 import dev.hearsay.api.lease.Cooldowns;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.message.RequestHandler;
@@ -22,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -116,10 +114,7 @@ public interface Cluster extends AutoCloseable {
     }
 
     /** Returns the member with this name, if this member knows it. */
-    default Optional<ClusterMember> member(String name) {
-        requireNonNull(name, "name is null");
-        return members().stream().filter(m -> m.name().equals(name)).findFirst();
-    }
+    Optional<ClusterMember> member(String name);
 
     /**
      * Joins a cluster through seeds. The member tries all seeds at once, and each has a result of its own. A seed is
@@ -163,9 +158,7 @@ public interface Cluster extends AutoCloseable {
      * @throws IllegalArgumentException if a seed is malformed, or is not on loopback while this member must stay there
      *     for lack of a key or TLS; the message names it
      */
-    default void seeds(Seeds seeds) {
-        throw new UnsupportedOperationException("this cluster cannot search through seeds: use join");
-    }
+    void seeds(Seeds seeds);
 
     /**
      * Subscribes a listener to all events from now on. It hears them one at a time, in order, on the application's
@@ -268,16 +261,7 @@ public interface Cluster extends AutoCloseable {
      *
      * @return fails with {@link IllegalArgumentException} above the limit of {@link #tags}
      */
-    default CompletableFuture<Void> changeTags(Map<String, String> set, Collection<String> remove) {
-        Map<String, String> tags = new TreeMap<>(self().tags());
-        tags.keySet().removeAll(requireNonNull(remove, "remove is null"));
-        tags.putAll(requireNonNull(set, "set is null"));
-        try {
-            return tags(tags);
-        } catch (IllegalArgumentException e) {
-            return CompletableFuture.failedFuture(Refusals.of(e));
-        }
-    }
+    CompletableFuture<Void> changeTags(Map<String, String> set, Collection<String> remove);
 
     /** Sets one tag; see {@link #changeTags}. */
     default CompletableFuture<Void> tag(String key, String value) {
@@ -329,10 +313,7 @@ public interface Cluster extends AutoCloseable {
      * leaves, after partitions are handed over. The leave waits for the action's writes to shared state as for earlier ones.
      * The action runs on the member's thread and must not block. An exception is logged.
      */
-    default Subscription beforeLeave(Runnable action) {
-        requireNonNull(action, "action is null");
-        return () -> {};
-    }
+    Subscription beforeLeave(Runnable action);
 
     /**
      * Announces that this member stops and will be back within this time. The others see it as
@@ -346,9 +327,7 @@ public interface Cluster extends AutoCloseable {
      * @return fails with {@link IllegalStateException} on bare memberlist
      * @throws IllegalArgumentException if the time is out of range
      */
-    default CompletableFuture<Void> announceRestart(Duration within) {
-        throw new UnsupportedOperationException("this cluster cannot announce a restart: use leave");
-    }
+    CompletableFuture<Void> announceRestart(Duration within);
 
     /**
      * Declares a failed member as left, so that nobody tries to reach it again (Serf's force-leave). A live member
@@ -449,9 +428,7 @@ public interface Cluster extends AutoCloseable {
     }
 
     /** Begins to build a partition map, for sharding. A class that wraps a cluster forwards this call. */
-    default Partitions.Builder partitions() {
-        throw new UnsupportedOperationException("this cluster has no partitions: use PartitionMap.of");
-    }
+    Partitions.Builder partitions();
 
     /**
      * Begins to build a type of entities, of which this member will own a share. A class that wraps a cluster forwards
@@ -459,17 +436,13 @@ public interface Cluster extends AutoCloseable {
      *
      * @param name the same on all members: 1 to {@value Entities#MAX_NAME_BYTES} bytes of UTF-8
      */
-    default <E> Entities.Builder<E> entities(String name, Entities.Loader<E> loader) {
-        throw new UnsupportedOperationException("this cluster has no entities");
-    }
+    <E> Entities.Builder<E> entities(String name, Entities.Loader<E> loader);
 
     /**
      * Returns a type of entities for a member that only sends requests, and owns no keys. The result follows the members
      * until it is closed, so keep it. A class that wraps a cluster forwards this call.
      */
-    default Entities<?> entities(String name) {
-        throw new UnsupportedOperationException("this cluster has no entities");
-    }
+    Entities<?> entities(String name);
 
     /** Returns the operations that change the encryption keys of all members. */
     Keys keys();
@@ -493,9 +466,7 @@ public interface Cluster extends AutoCloseable {
      * request's codec throws, so does this call, and nothing is sent. If the reply's codec throws, the handler has run,
      * and the future fails with that exception.
      */
-    default <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload) {
-        throw new UnsupportedOperationException("this cluster has no requests");
-    }
+    <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload);
 
     /**
      * Sends one request to several members at once, and completes with the first {@code needed} replies, by member and
@@ -506,10 +477,8 @@ public interface Cluster extends AutoCloseable {
      * @param members may include this one. A repeated name counts once. If they are fewer than needed, none is asked
      * @throws IllegalArgumentException if {@code needed} is less than 1, or the payload is too long
      */
-    default <Q, R> CompletableFuture<Map<String, R>> request(
-            Collection<String> members, int needed, RequestType<Q, R> type, Q payload) {
-        throw new UnsupportedOperationException("this cluster has no requests");
-    }
+    <Q, R> CompletableFuture<Map<String, R>> request(
+            Collection<String> members, int needed, RequestType<Q, R> type, Q payload);
 
     /**
      * Sends a one-way message to a handler of requests. The member handles one sender's messages of one name in order,
@@ -521,9 +490,7 @@ public interface Cluster extends AutoCloseable {
     }
 
     /** Sends a one-way message with the codec and timeout of a type. */
-    default <Q> CompletableFuture<Void> send(String member, RequestType<Q, ?> type, Q payload) {
-        throw new UnsupportedOperationException("this cluster has no requests");
-    }
+    <Q> CompletableFuture<Void> send(String member, RequestType<Q, ?> type, Q payload);
 
     /**
      * Handles the requests and messages of a name until the subscription is closed. The handler runs on the
@@ -542,9 +509,7 @@ public interface Cluster extends AutoCloseable {
     }
 
     /** Registers a handler that replies later. A request counts as in flight until the handler's stage completes. */
-    default <Q, R> Subscription onRequestAsync(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
-        throw new UnsupportedOperationException("this cluster has no requests");
-    }
+    <Q, R> Subscription onRequestAsync(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler);
 
     /**
      * Returns a topic, to publish or subscribe. Nothing is sent before that.
@@ -558,9 +523,7 @@ public interface Cluster extends AutoCloseable {
     }
 
     /** Returns a topic whose payloads a codec converts. */
-    default <T> Topic<T> topic(String name, Codec<T> codec) {
-        throw new UnsupportedOperationException("this cluster has no topics");
-    }
+    <T> Topic<T> topic(String name, Codec<T> codec);
 
     /**
      * Returns the data that all members share.
@@ -574,9 +537,7 @@ public interface Cluster extends AutoCloseable {
      *
      * @throws IllegalStateException on bare memberlist
      */
-    default Services services() {
-        throw new UnsupportedOperationException("this cluster has no services");
-    }
+    Services services();
 
     /**
      * Completes with the network coordinate of a member, as the member told it when it last answered a ping of this

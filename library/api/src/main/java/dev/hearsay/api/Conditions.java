@@ -14,8 +14,5 @@ public interface Conditions {
      *
      * @return fails with {@link IllegalStateException} if the member is closed
      */
-    default CompletableFuture<PoolReport> examinePool() {
-        return CompletableFuture.failedFuture(
-                new UnsupportedOperationException("these conditions belong to no member"));
-    }
+    CompletableFuture<PoolReport> examinePool();
 }

@@ -40,28 +40,20 @@ public interface GracefulLeave {
      *
      * @throws IllegalArgumentException if the time is negative
      */
-    default void drainPeriod(Duration time) {
-        throw new UnsupportedOperationException("this cluster has no drain period");
-    }
+    void drainPeriod(Duration time);
 
     /** Implements {@link Cluster#onShutdown}. */
-    default Cluster.Subscription onShutdown(AutoCloseable server) {
-        throw new UnsupportedOperationException("this cluster cannot stop servers");
-    }
+    Cluster.Subscription onShutdown(AutoCloseable server);
 
     /**
      * Begins a shutdown for a framework that has steps of its own, and completes after the drain period. The framework
      * then stops its server, calls {@link #drainByDefaultDeadlines}, destroys its components, and closes the cluster.
      * There is no way back.
      */
-    default CompletableFuture<Void> begin(WhenLate whenLate) {
-        throw new UnsupportedOperationException("this cluster cannot begin a shutdown for a framework");
-    }
+    CompletableFuture<Void> begin(WhenLate whenLate);
 
     /** Returns the outcome of the shutdown. It is present once a leave, a restart's announcement or a close has completed. */
-    default Optional<ShutdownReport> report() {
-        return Optional.empty();
-    }
+    Optional<ShutdownReport> report();
 
     /**
      * Makes a leave wait for work that runs outside the member's callbacks. Call it before the work starts.
@@ -87,9 +79,7 @@ public interface GracefulLeave {
      * @param spent how long the process has been shutting down. Up to 10 seconds count against the default deadlines
      * @throws IllegalArgumentException if it is negative
      */
-    default CompletableFuture<Void> drainByDefaultDeadlines(Duration spent) {
-        return drain(Duration.ofSeconds(10));
-    }
+    CompletableFuture<Void> drainByDefaultDeadlines(Duration spent);
 
     /** Takes all steps of a leave except the goodbye. If the process then ends without a close, the others report a failure. */
     CompletableFuture<Void> handOff();

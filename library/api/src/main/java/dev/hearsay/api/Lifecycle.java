@@ -1,8 +1,6 @@
 package dev.hearsay.api;
 
 import dev.hearsay.api.Cluster.Subscription;
-import dev.hearsay.api.internal.HearsayStateException;
-import dev.hearsay.api.internal.Verdict;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -48,33 +46,16 @@ public interface Lifecycle {
      * vote. It does not wait for other voters. It has no timeout: {@link #reason} says why it is pending. It fails with
      * {@link IllegalStateException} if the member leaves or closes first.
      */
-    default CompletableFuture<Void> ready() {
-        CompletableFuture<Void> ready = new CompletableFuture<>();
-        Subscription watch = watch(phase -> {
-            if (phase == Phase.READY) {
-                ready.complete(null);
-            } else if (phase.departing()) {
-                ready.completeExceptionally(new HearsayStateException(Verdict.REFUSED, reason()));
-            }
-        });
-        var _ = ready.whenComplete((none, failure) -> watch.close());
-        return ready;
-    }
+    CompletableFuture<Void> ready();
 
     /**
      * Sets whether the member may start a new cluster. Call it before the member gets its seeds, or later to release a
      * member that waits. With {@link Bootstrap#NEVER}, a member without seeds waits until another member joins it.
-     *
-     * @throws UnsupportedOperationException if this life cycle is not a member's own
      */
-    default void bootstrap(Bootstrap mode) {
-        throw new UnsupportedOperationException("this life cycle has no bootstrap setting");
-    }
+    void bootstrap(Bootstrap mode);
 
     /** Returns the setting in force. A member that has been ready may replace {@code AUTO} or {@code MAJORITY} with {@code ALWAYS}. */
-    default Bootstrap bootstrap() {
-        return Bootstrap.AUTO;
-    }
+    Bootstrap bootstrap();
 
     /** Returns why the member is not {@linkplain #ready ready}, for people; empty if it is ready. */
     String reason();
@@ -93,9 +74,9 @@ public interface Lifecycle {
      * is not {@linkplain ClusterMember#serving serving}, so its services are critical. It
      * owns no {@linkplain Cluster#entities(String) entities} of a type that has a ready owner, and lets ready members go first for a
      * {@linkplain dev.hearsay.api.lease.Leases#every scheduled job}. Its phase, votes, replicas and other partitions stay.
-     * The Spring Boot starter makes this call itself. A life cycle that is not a member's own ignores it.
+     * The Spring Boot starter makes this call itself.
      */
-    default void acceptTraffic(boolean accepts) {}
+    void acceptTraffic(boolean accepts);
 
     /** Sets {@link Bootstrap#ALWAYS}, unless the setting is {@link Bootstrap#NEVER}. */
     void ignoreRefusals();

@@ -20,9 +20,7 @@ public interface Pool {
      * has dropped it, or if it is unlisted and has left. Anything else gives false after 2 s: the member may be paused
      * or cut off. It fails with {@link IllegalStateException} when the member closes.
      */
-    default CompletableFuture<Boolean> isGone(String member) {
-        return CompletableFuture.completedFuture(false);
-    }
+    CompletableFuture<Boolean> isGone(String member);
 
     /** Returns whether this member still waits for the first answer of a seed source, or is trying the seeds in it. */
     boolean awaitsSeedSource();

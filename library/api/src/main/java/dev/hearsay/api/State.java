@@ -3,7 +3,6 @@ package dev.hearsay.api;
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.core.state.StateConfig;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,9 +76,7 @@ public interface State {
     Duration CONFIRM_TIMEOUT = Duration.ofSeconds(30);
 
     /** Like {@link #confirmedBy(int, Duration)}, with this view's timeout, by default {@link #CONFIRM_TIMEOUT}. */
-    default State confirmedBy(int members) {
-        return confirmedBy(members, CONFIRM_TIMEOUT);
-    }
+    State confirmedBy(int members);
 
     /**
      * Returns a view of this state whose writes complete only when that many other members have confirmed them. A member
@@ -98,14 +95,10 @@ public interface State {
      * @param timeout for each write, and for each 64 KiB of a {@code putAll} or {@code clear}
      * @throws IllegalArgumentException if the number is negative, or the timeout is not positive or exceeds a day
      */
-    default State confirmedBy(int members, Duration timeout) {
-        throw new UnsupportedOperationException("this state has no confirmed writes");
-    }
+    State confirmedBy(int members, Duration timeout);
 
     /** Like {@link #confirmedByAll(Duration)}, with this view's timeout, by default {@link #CONFIRM_TIMEOUT}. */
-    default State confirmedByAll() {
-        return confirmedByAll(CONFIRM_TIMEOUT);
-    }
+    State confirmedByAll();
 
     /**
      * Like {@link #confirmedBy(int, Duration)}, but waits for all live members that share state, so that a later read at
@@ -115,9 +108,7 @@ public interface State {
      *
      * <p>If no other member is live, the write completes only where one of the default view would.
      */
-    default State confirmedByAll(Duration timeout) {
-        throw new UnsupportedOperationException("this state has no confirmed writes");
-    }
+    State confirmedByAll(Duration timeout);
 
     /**
      * Sets a per-member value (a fact) of this member, in place of an earlier one with the same key. It is among the
@@ -129,9 +120,7 @@ public interface State {
     CompletableFuture<Void> removeFact(String key);
 
     /** Returns the per-member values with this key, as values of a type. */
-    default <V> MemberValue<V> memberValue(String key, Codec<V> codec) {
-        throw new UnsupportedOperationException("this state does not know which members are live");
-    }
+    <V> MemberValue<V> memberValue(String key, Codec<V> codec);
 
     /**
      * Returns the map with this name. Of two values for one key, the later one stays (last writer wins, by hybrid
@@ -167,9 +156,7 @@ public interface State {
      * Like {@link #watch}, but first reports each current value as a change without a {@code before}. No change is missed or
      * repeated between the contents and the changes that follow.
      */
-    default Subscription watchWithContents(StateListener listener) {
-        throw new UnsupportedOperationException("this state cannot report its contents to a watcher");
-    }
+    Subscription watchWithContents(StateListener listener);
 
     /**
      * Returns the per-member values of the live members, this one included, ordered by member and key. A member's
@@ -177,18 +164,14 @@ public interface State {
      *
      * @param prefix how the keys begin; empty for all
      */
-    default List<MemberFact> liveFacts(String prefix) {
-        throw new UnsupportedOperationException("this state does not know which members are live");
-    }
+    List<MemberFact> liveFacts(String prefix);
 
     /**
      * Gives the listener the {@link #liveFacts}, at first and after each change, on the application's executor. A slow
      * listener skips to the latest list. After a list of more than 1,000 values, the next waits 50 ms for each
      * thousand.
      */
-    default Subscription watchLiveFacts(String prefix, Consumer<List<MemberFact>> listener) {
-        throw new UnsupportedOperationException("this state does not know which members are live");
-    }
+    Subscription watchLiveFacts(String prefix, Consumer<List<MemberFact>> listener);
 
     /** A map that all members share. */
     interface SharedMap<V> {
@@ -228,13 +211,7 @@ public interface State {
          *
          * @param timeToLive of each value, from when it is written; zero for good
          */
-        default CompletableFuture<Void> putAll(Map<String, ? extends V> values, Duration timeToLive) {
-            CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
-            for (Map.Entry<String, V> each : new LinkedHashMap<String, V>(values).entrySet()) {
-                all = all.thenCompose(done -> put(each.getKey(), each.getValue(), timeToLive));
-            }
-            return all;
-        }
+        CompletableFuture<Void> putAll(Map<String, ? extends V> values, Duration timeToLive);
 
         /**
          * Removes a key. Completes with whether it was here. It also removes an earlier value that has yet to arrive,
@@ -247,23 +224,17 @@ public interface State {
          * Deletes the map: removes all values that this member has. A later value stays, even if it was written before
          * this call and is still on its way. Like {@link #putAll}, it is paced and not atomic.
          */
-        default CompletableFuture<Void> clear() {
-            throw new UnsupportedOperationException("this map cannot be cleared");
-        }
+        CompletableFuture<Void> clear();
 
         /**
          * Subscribes to this map's changes from now on, as {@link State#watch} does. The listener gets the key and the new
          * value, which is empty after a removal or an expiry. A value that the codec cannot read is logged and skipped. A slow listener may
          * skip values of a key, but always gets the latest.
          */
-        default Subscription watch(BiConsumer<String, Optional<V>> listener) {
-            throw new UnsupportedOperationException("this map cannot be watched");
-        }
+        Subscription watch(BiConsumer<String, Optional<V>> listener);
 
         /** Like {@link #watch}, but begins with the map's current keys and values. */
-        default Subscription watchWithContents(BiConsumer<String, Optional<V>> listener) {
-            throw new UnsupportedOperationException("this map cannot be watched");
-        }
+        Subscription watchWithContents(BiConsumer<String, Optional<V>> listener);
     }
 
     /**
@@ -295,9 +266,7 @@ public interface State {
          * Deletes the set: removes all additions that this member has. One that is still on its way stays. It is
          * paced and not atomic.
          */
-        default CompletableFuture<Void> clear() {
-            throw new UnsupportedOperationException("this set cannot be cleared");
-        }
+        CompletableFuture<Void> clear();
     }
 
     /** A counter that all members share. */
@@ -327,9 +296,7 @@ public interface State {
          * Deletes the counter: removes the counts that this member has. Additions that are concurrent, or still on their way,
          * stay. To report and reset a count without missing an addition, subtract the value that you have read instead.
          */
-        default CompletableFuture<Void> clear() {
-            throw new UnsupportedOperationException("this counter cannot be cleared");
-        }
+        CompletableFuture<Void> clear();
     }
 
     /** A register that all members share. */
@@ -365,14 +332,10 @@ public interface State {
         }
 
         /** Like {@link #update(Function)}, with a result that stays for this time; zero for good. */
-        default CompletableFuture<V> update(Function<? super List<V>, ? extends V> function, Duration timeToLive) {
-            throw new UnsupportedOperationException("this register cannot be updated");
-        }
+        CompletableFuture<V> update(Function<? super List<V>, ? extends V> function, Duration timeToLive);
 
         /** Returns the {@link #values} together with their context, for a later {@link #replace}. */
-        default RegisterValues<V> read() {
-            throw new UnsupportedOperationException("this register cannot be updated");
-        }
+        RegisterValues<V> read();
 
         /**
          * Replaces the values of an earlier {@link #read}, and keeps all others beside the new value. The read may have
@@ -385,9 +348,7 @@ public interface State {
         }
 
         /** Like {@link #replace(String, Object)}, with a value that stays for this time; zero for good. */
-        default CompletableFuture<Void> replace(String context, V value, Duration timeToLive) {
-            throw new UnsupportedOperationException("this register cannot be updated");
-        }
+        CompletableFuture<Void> replace(String context, V value, Duration timeToLive);
 
         /** Removes all values that this member knows. */
         CompletableFuture<Void> clear();
@@ -427,23 +388,17 @@ public interface State {
      * services show it by then. That takes a few round trips after a join. Use a timeout: it stays pending while no
      * other member shares state. It fails with {@link IllegalStateException} when the member closes.
      */
-    default CompletableFuture<Void> caughtUp() {
-        throw new UnsupportedOperationException("this state cannot tell when it has caught up");
-    }
+    CompletableFuture<Void> caughtUp();
 
     /**
      * Compares with that member, and completes once this member has all that the other had at the call. Use it where the first member to
      * answer may be as empty as this one. It keeps trying while the member is live. It fails with {@link IllegalStateException} if the member
      * is not live or shares no state, if this member has to refuse some of its entries, or when this member closes.
      */
-    default CompletableFuture<Void> caughtUp(String member) {
-        throw new UnsupportedOperationException("this state cannot tell when it has caught up");
-    }
+    CompletableFuture<Void> caughtUp(String member);
 
     /** Returns the operations that export this state to a file or stream, and import it again. */
-    default StateBackup backup() {
-        throw new UnsupportedOperationException("this state has no backups");
-    }
+    StateBackup backup();
 
     /** Returns how long the writes of other members took to arrive here. */
     Propagation propagation();

@@ -53,14 +53,10 @@ public interface StateBackup {
     }
 
     /** Returns a backup that exports even while this member is cut off from its cluster. */
-    default StateBackup forced() {
-        return this;
-    }
+    StateBackup forced();
 
     /** Returns a backup whose {@link #exportTo(Path)} replaces any file, even a backup with writes that this member never had. */
-    default StateBackup overwriting() {
-        return this;
-    }
+    StateBackup overwriting();
 
     /**
      * Writes the state as it is at this moment, while writes go on. Returns the number of entries. A member that has

@@ -2,6 +2,7 @@ package dev.hearsay.agent.http;
 
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.MemberFact;
 import dev.hearsay.api.Propagation;
 import dev.hearsay.api.QuarantinedEntry;
 import dev.hearsay.api.State;
@@ -9,13 +10,16 @@ import dev.hearsay.api.State.SharedCounter;
 import dev.hearsay.api.State.SharedMap;
 import dev.hearsay.api.State.SharedRegister;
 import dev.hearsay.api.State.SharedSet;
+import dev.hearsay.api.StateBackup;
 import dev.hearsay.api.StateListener;
 import dev.hearsay.api.StateView;
 import dev.hearsay.core.state.StateConfig;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A node's shared state, but for what the test says: what facts come to, what watchers hear, figures. */
@@ -75,6 +79,61 @@ public final class FakeState implements State {
     public Subscription watch(StateListener listener) {
         watchers.add(listener);
         return () -> watchers.remove(listener);
+    }
+
+    @Override
+    public Subscription watchWithContents(StateListener listener) {
+        return rest.watchWithContents(listener);
+    }
+
+    @Override
+    public State confirmedBy(int members) {
+        return rest.confirmedBy(members);
+    }
+
+    @Override
+    public State confirmedBy(int members, Duration timeout) {
+        return rest.confirmedBy(members, timeout);
+    }
+
+    @Override
+    public State confirmedByAll() {
+        return rest.confirmedByAll();
+    }
+
+    @Override
+    public State confirmedByAll(Duration timeout) {
+        return rest.confirmedByAll(timeout);
+    }
+
+    @Override
+    public <V> MemberValue<V> memberValue(String key, Codec<V> codec) {
+        return rest.memberValue(key, codec);
+    }
+
+    @Override
+    public List<MemberFact> liveFacts(String prefix) {
+        return rest.liveFacts(prefix);
+    }
+
+    @Override
+    public Subscription watchLiveFacts(String prefix, Consumer<List<MemberFact>> listener) {
+        return rest.watchLiveFacts(prefix, listener);
+    }
+
+    @Override
+    public CompletableFuture<Void> caughtUp() {
+        return rest.caughtUp();
+    }
+
+    @Override
+    public CompletableFuture<Void> caughtUp(String member) {
+        return rest.caughtUp(member);
+    }
+
+    @Override
+    public StateBackup backup() {
+        return rest.backup();
     }
 
     @Override

@@ -62,9 +62,7 @@ public interface Entities<E> extends AutoCloseable {
      *
      * @throws IllegalArgumentException if the key is too large
      */
-    default CompletableFuture<Void> drop(String key) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement drop");
-    }
+    CompletableFuture<Void> drop(String key);
 
     /**
      * Returns the name of a key's owner, as this member sees it. The key may still be on its way there.

@@ -26,12 +26,5 @@ public interface Grant extends AutoCloseable {
     void close();
 
     /** Like {@link #close}, but returns false instead of throwing. */
-    default boolean release() {
-        try {
-            close();
-            return true;
-        } catch (LeaseException lost) {
-            return false;
-        }
-    }
+    boolean release();
 }

@@ -78,9 +78,7 @@ public interface Leases {
         Cluster.Subscription lead(String name, Job job);
 
         /** See {@link Leases#every}. */
-        default Cluster.Subscription every(String name, Duration period, Job job) {
-            throw new UnsupportedOperationException("these leases cannot run periodic jobs");
-        }
+        Cluster.Subscription every(String name, Duration period, Job job);
 
         /** See {@link Leases#hold}. */
         CompletableFuture<Lease> hold(String name);
@@ -127,9 +125,7 @@ public interface Leases {
      *
      * @throws IllegalArgumentException if it is below {@link #TERM}, or above the builder's {@code maxLeaseTerm}
      */
-    default WithTerm withTerm(Duration term) {
-        throw new UnsupportedOperationException("these leases have a fixed term");
-    }
+    WithTerm withTerm(Duration term);
 
     /**
      * Runs the job whenever this member gets the lease, on a thread of the application's executor. That thread is
@@ -163,17 +159,13 @@ public interface Leases {
      * @throws IllegalArgumentException if the period is not from 1 second to 100 years, or the name has more than 512 bytes
      * @throws IllegalStateException if this member names no voters, or runs without shared state
      */
-    default Cluster.Subscription every(String name, Duration period, Job job) {
-        throw new UnsupportedOperationException("these leases cannot run periodic jobs");
-    }
+    Cluster.Subscription every(String name, Duration period, Job job);
 
     /**
      * Closes all subscriptions of {@link #lead} and {@link #every}. Completes when their jobs have returned, however long that takes. Call it
      * before you close what the jobs use.
      */
-    default CompletableFuture<Void> resign() {
-        throw new UnsupportedOperationException("these leases cannot resign");
-    }
+    CompletableFuture<Void> resign();
 
     /**
      * Waits for the lease, for as long as it takes. It needs the builder's {@code voters}, unlike a {@link #claim(String) claim}.
@@ -194,9 +186,7 @@ public interface Leases {
      *
      * @throws IllegalArgumentException if the timeout is not positive
      */
-    default CompletableFuture<Optional<Lease>> tryHold(String name, Duration timeout) {
-        throw new UnsupportedOperationException("these leases cannot time out");
-    }
+    CompletableFuture<Optional<Lease>> tryHold(String name, Duration timeout);
 
     /**
      * Asks the voters who holds a lease. The answer may be out of date when it arrives. Fails with
@@ -209,17 +199,13 @@ public interface Leases {
      * executor. The member asks the voters each second, so it can miss a brief holder. It says nothing while no majority
      * can tell.
      */
-    default Cluster.Subscription onHolderChanged(String name, Consumer<Optional<Holder>> listener) {
-        throw new UnsupportedOperationException("these leases cannot watch a holder");
-    }
+    Cluster.Subscription onHolderChanged(String name, Consumer<Optional<Holder>> listener);
 
     /**
      * Sends a {@linkplain Cluster#request request} to the {@link #holder} of a lease, once. Fails with {@link LeaseException}
      * if there is none. The lease may move meanwhile, so the handler should check {@link Lease#isHeld}.
      */
-    default <Q, R> CompletableFuture<R> requestHolder(String name, RequestType<Q, R> type, Q payload) {
-        throw new UnsupportedOperationException("these leases cannot send requests");
-    }
+    <Q, R> CompletableFuture<R> requestHolder(String name, RequestType<Q, R> type, Q payload);
 
     /** Asks the voters for their state and all leases. Takes a second at most, and also works without voters. */
     CompletableFuture<LeaseStatus> status();
@@ -228,9 +214,7 @@ public interface Leases {
     List<String> voters();
 
     /** Returns the name of this member's lease group in lower case; empty for the unnamed group. */
-    default String group() {
-        return "";
-    }
+    String group();
 
     /**
      * Completes when this member can vote, the maximum term after its start, or at once if it is no voter. A rolling restart
@@ -246,9 +230,7 @@ public interface Leases {
      * when the cluster shrinks to one member. <b>Each side of a network partition may run the job.</b> All members must
      * make the same choice for a job, because a lease does not exclude a claim.
      */
-    default WithClaims withClaims() {
-        throw new UnsupportedOperationException("these leases cannot run jobs under claims");
-    }
+    WithClaims withClaims();
 
     /** Claims one name; see {@link #tryClaim(Collection)}. */
     default CompletableFuture<Optional<Claim>> tryClaim(String name) {
@@ -276,9 +258,7 @@ public interface Leases {
      *
      * @throws IllegalArgumentException if the timeout is not positive
      */
-    default CompletableFuture<Optional<Claim>> tryClaim(Collection<String> names, Duration timeout) {
-        throw new UnsupportedOperationException("these leases cannot time out");
-    }
+    CompletableFuture<Optional<Claim>> tryClaim(Collection<String> names, Duration timeout);
 
     /** Waits until the name is free, for as long as it takes, and claims it; see {@link #tryClaim(Collection)}. */
     default CompletableFuture<Claim> claim(String name) {

@@ -68,14 +68,10 @@ public interface Partitions extends AutoCloseable {
     PartitionMap map();
 
     /** Returns the partition of a key, as the callbacks name it. It does not depend on the members. */
-    default int partition(String key) {
-        return map().partition(key);
-    }
+    int partition(String key);
 
     /** Returns {@link PartitionMap#warnings}, and one that names the owners which have run no handoff for 15 s. */
-    default List<String> warnings() {
-        return map().warnings();
-    }
+    List<String> warnings();
 
     /**
      * Sends a request to the member that holds a key's partition, and completes with the reply of its
@@ -90,9 +86,7 @@ public interface Partitions extends AutoCloseable {
     }
 
     /** Sends a request to a key with the codecs and timeout of a type. */
-    default <Q, R> CompletableFuture<R> request(String key, RequestType<Q, R> type, Q payload) {
-        throw new UnsupportedOperationException("these partitions have no requests");
-    }
+    <Q, R> CompletableFuture<R> request(String key, RequestType<Q, R> type, Q payload);
 
     /**
      * Sends a request to all of a key's {@linkplain #owners replicas}, and completes with the first {@code needed} replies;
@@ -100,10 +94,7 @@ public interface Partitions extends AutoCloseable {
      * {@link Cluster#onRequest}. Each side of a network partition has its own replicas, so <b>a quorum can then read
      * old data</b>.
      */
-    default <Q, R> CompletableFuture<Map<String, R>> requestReplicas(
-            String key, int needed, RequestType<Q, R> type, Q payload) {
-        throw new UnsupportedOperationException("these partitions have no requests");
-    }
+    <Q, R> CompletableFuture<Map<String, R>> requestReplicas(String key, int needed, RequestType<Q, R> type, Q payload);
 
     /** Returns the name of a key's owner; see {@link PartitionMap#owner}. */
     default String owner(String key) {
@@ -133,9 +124,7 @@ public interface Partitions extends AutoCloseable {
      * {@link IllegalStateException} if the partitions are closed, the member shuts down, or {@code onAcquire} has
      * kept throwing for 10 s for a partition that arrived without data. The member goes on trying.
      */
-    default CompletableFuture<Void> loaded() {
-        throw new UnsupportedOperationException("these partitions do not report their loads");
-    }
+    CompletableFuture<Void> loaded();
 
     /**
      * Subscribes to changes of the map from now on. The listener runs on the application's executor, one call at a
@@ -152,9 +141,7 @@ public interface Partitions extends AutoCloseable {
     void close();
 
     /** Completes after {@link #close} or the end of the member, when the handoff and its callbacks have ended or timed out. */
-    default CompletableFuture<Void> closed() {
-        throw new UnsupportedOperationException("these partitions do not report their end");
-    }
+    CompletableFuture<Void> closed();
 
     /** Starts and ends all handoffs of a member, for a framework that does not see each of them. Thread-safe. */
     interface Lifecycle {
@@ -183,9 +170,7 @@ public interface Partitions extends AutoCloseable {
          * Selects the members that have an instance of this service, healthy or not. A member's partitions move when it
          * registers or deregisters. Filters of {@link #among} must match too.
          */
-        default Builder amongService(String name) {
-            throw new UnsupportedOperationException("this builder cannot select by service");
-        }
+        Builder amongService(String name);
 
         /**
          * Selects the members that can hold these partitions, because they have built them with callbacks, this
@@ -195,26 +180,20 @@ public interface Partitions extends AutoCloseable {
          * <p>All members need the setting, so use it from the first release that has these partitions. The name takes room
          * in the member's tags; see {@link Partitions#HOLDS_TAG}. The member enters its own map just after {@link #build}.
          */
-        default Builder amongHolders() {
-            throw new UnsupportedOperationException("this builder cannot select holders");
-        }
+        Builder amongHolders();
 
         /**
          * Selects every member of the cluster, unless another selection is set too. With callbacks, prefer
          * {@link #amongHolders}: an agent or another application would own partitions that nobody holds.
          */
-        default Builder amongAll() {
-            throw new UnsupportedOperationException("this builder cannot select all members");
-        }
+        Builder amongAll();
 
         /**
          * Leaves out the members that are not {@linkplain dev.hearsay.api.ClusterMember#serving serving}, for a map that
          * only routes. If none of the selected members serves, the map keeps them all. {@link #build} refuses it beside
          * callbacks or replicas, because a failed readiness probe must move no data.
          */
-        default Builder amongServing() {
-            throw new UnsupportedOperationException("this builder cannot select serving members");
-        }
+        Builder amongServing();
 
         /** Sets the number of partitions. Default: 1,024. */
         Builder count(int count);
@@ -310,9 +289,7 @@ public interface Partitions extends AutoCloseable {
          *     to a sum. If it throws or returns null, only the older state survives, and the member raises the
          *     condition {@code release_failed}
          */
-        default Builder onConflict(BinaryOperator<byte[]> merge) {
-            throw new UnsupportedOperationException("this builder cannot merge states");
-        }
+        Builder onConflict(BinaryOperator<byte[]> merge);
 
         /** Like {@link #onConflict(BinaryOperator)}, with decoded states. */
         default <T> Builder onConflict(Codec<T> codec, BinaryOperator<T> merge) {
@@ -326,9 +303,7 @@ public interface Partitions extends AutoCloseable {
          * Replaces {@link #onConflict} for data that can be rebuilt: the state that began earlier survives. <b>The other
          * side's writes are lost</b>, with a warning in the log.
          */
-        default Builder onConflictKeepOlder() {
-            throw new UnsupportedOperationException("this builder cannot choose between states");
-        }
+        Builder onConflictKeepOlder();
 
         /**
          * Sets the handler for {@link Partitions#request}s of a name, and turns the handoff on. It runs between the
@@ -341,10 +316,7 @@ public interface Partitions extends AutoCloseable {
         }
 
         /** Sets a handler with the codecs of a type. */
-        default <Q, R> Builder onRequest(RequestType<Q, R> type, KeyHandler<Q, R> handler) {
-            requireNonNull(handler, "handler is null");
-            return onRequestAsync(type, request -> CompletableFuture.completedFuture(handler.handle(request)));
-        }
+        <Q, R> Builder onRequest(RequestType<Q, R> type, KeyHandler<Q, R> handler);
 
         /**
          * Sets a handler that replies later. {@link #onRelease} waits for its stages, at most for the member's request timeout.
@@ -353,17 +325,13 @@ public interface Partitions extends AutoCloseable {
          * key. One that never completes blocks its key, and raises the condition {@code partition_handler_stuck}. The
          * stages of different keys overlap, so what they share must be thread-safe.
          */
-        default <Q, R> Builder onRequestAsync(RequestType<Q, R> type, KeyHandler<Q, CompletionStage<R>> handler) {
-            throw new UnsupportedOperationException("this builder has no requests");
-        }
+        <Q, R> Builder onRequestAsync(RequestType<Q, R> type, KeyHandler<Q, CompletionStage<R>> handler);
 
         /**
          * Starts a key's next handler without waiting for the stage of {@link #onRequestAsync}, as long polls need.
          * <b>Handlers that read, wait and then write lose updates.</b>
          */
-        default Builder allowOverlappingHandlers() {
-            throw new UnsupportedOperationException("this builder has no requests");
-        }
+        Builder allowOverlappingHandlers();
 
         /**
          * Sets how many partitions may run a callback or handler at the same time: at least 1. The calls of one partition
@@ -371,17 +339,13 @@ public interface Partitions extends AutoCloseable {
          * An {@link #executor} needs as many threads; the default one grows to 256, which it shares with listeners. Members
          * may have different values. Default: 1.
          */
-        default Builder concurrency(int calls) {
-            throw new UnsupportedOperationException("this builder has no concurrency");
-        }
+        Builder concurrency(int calls);
 
         /**
          * Sets how many of the {@linkplain #concurrency concurrent} calls may be {@link #onAcquire}, so that a failover
          * leaves threads and database connections for requests. Default: half of them, and at least 1.
          */
-        default Builder loadConcurrency(int calls) {
-            throw new UnsupportedOperationException("this builder has no concurrency");
-        }
+        Builder loadConcurrency(int calls);
 
         /** Names the handoff, to tell several in one cluster apart: 1 to 128 bytes. Default: {@code default}. */
         Builder name(String name);
@@ -398,14 +362,10 @@ public interface Partitions extends AutoCloseable {
          * day. It may only be paused. There is no wait if its machine reports that the process is gone. The map changes
          * at once in both cases. Default: 15 s.
          */
-        default Builder failoverDelay(Duration delay) {
-            throw new UnsupportedOperationException("this builder has no failover delay");
-        }
+        Builder failoverDelay(Duration delay);
 
         /** Implements {@link Partitions#lifecycle}. */
-        default Lifecycle lifecycle() {
-            throw new UnsupportedOperationException("this builder has no lifecycle");
-        }
+        Lifecycle lifecycle();
 
         /** Runs the callbacks and listeners on this executor instead of the cluster's. */
         Builder executor(Executor executor);

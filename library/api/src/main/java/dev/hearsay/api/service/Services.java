@@ -69,20 +69,14 @@ public interface Services {
      * Has {@link #random}, {@link #roundRobin} and {@link #candidates} keep calls in this member's zone or region. A zone
      * with less weight than the mean of its region's zones keeps that fraction of its calls, and gives the rest to zones
      * above the mean. That assumes evenly spread callers. Without the tag, the member has the condition {@code zone_unknown}.
-     *
-     * @throws UnsupportedOperationException if this is a wrapper that does not forward the call
      */
-    default void prefer(Prefer scope) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not forward prefer");
-    }
+    void prefer(Prefer scope);
 
     /**
      * Returns the {@link #instances} among which a load balancer should choose for one call. Ask again for each call,
      * because a zone that {@linkplain #prefer spills over} gets several answers by chance.
      */
-    default List<ServiceInstance> candidates(String name) {
-        return instances(name);
-    }
+    List<ServiceInstance> candidates(String name);
 
     /**
      * Picks the instance with the shortest estimated round trip, among those with a weight above 0. This member comes first, then its
