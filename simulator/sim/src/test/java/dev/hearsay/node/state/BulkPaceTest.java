@@ -12,6 +12,9 @@ import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.State;
 import dev.hearsay.api.lease.Lease;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.seeds.OneSeed;
+import dev.hearsay.seeds.RandomSeeds;
+import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.nio.ByteBuffer;
@@ -21,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -33,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The link paces a load. The last member writes values of 64 kB. */
 @Tag("slow")
-class BulkPaceTest {
+class BulkPaceTest implements OneSeed {
     private static final int VALUE_BYTES = 64_000;
 
     /** Each member has its own copy of a value. A longer load reuses its keys, so that it fits into the heap. */
@@ -43,44 +47,58 @@ class BulkPaceTest {
     private static final int CONFIRMED_WRITERS = 4;
 
     /**
-     * The factor limits the time until all have the load, as a multiple of the time for one copy. A holder that does not vote
-     * sends a confirmed load to two voters.
+     * The factor limits the mean time until all have the load, as a multiple of the time for one copy. A row whose time
+     * varies much, or is near its limit, takes more runs. A holder that does not vote sends a confirmed load to two
+     * voters.
      */
+    @Seeded
     @ParameterizedTest
     @CsvSource({
-        "3, 1000, 1000, 2, false, true",
-        "40, 100, 400, 2.5, false, false",
-        "5, 2, 60, 2, false, false",
-        "3, 1000, 1000, 2, true, true",
-        "40, 100, 400, 2.5, true, true",
-        "5, 2, 60, 2, true, true",
-        "40, 100, 400, 3, true, false",
-        "5, 2, 60, 2.5, true, false"
+        "3, 1000, 1000, 2, false, true, 1",
+        "40, 100, 400, 2.5, false, false, 2",
+        "5, 2, 60, 2, false, false, 30",
+        "3, 1000, 1000, 2, true, true, 8",
+        "40, 100, 400, 2.5, true, true, 2",
+        "5, 2, 60, 2, true, true, 1",
+        "40, 100, 400, 3, true, false, 1",
+        "5, 2, 60, 2.5, true, false, 1"
     })
     void loadFollowsTheLinkCostsNoLeaseAndRaisesNoSuspicion(
-            int members, int megabits, int values, double factor, boolean confirmed, boolean votes) {
-        SimulatedClusters pool = SimulatedClusters.of(members)
-                .voters(0, 1, votes ? members - 1 : 2)
-                .together()
-                .start();
-        pool.run(ofSeconds(10)).network(Network.lan().withBandwidth(megabits * 125_000L));
-        Lease lease = pool.await(pool.cluster(members - 1).leases().hold("import"), ofMinutes(1));
-        List<MemberEvent> events = new ArrayList<>();
-        pool.clusters().forEach(each -> each.listen(events::add));
+            int members,
+            int megabits,
+            int values,
+            double factor,
+            boolean confirmed,
+            boolean votes,
+            int runs,
+            RandomSeeds seeds) {
+        LongSummaryStatistics millis = new LongSummaryStatistics();
+        for (long seed : seeds.withCount(runs)) {
+            SimulatedClusters pool = SimulatedClusters.of(members)
+                    .seed(seed)
+                    .voters(0, 1, votes ? members - 1 : 2)
+                    .together()
+                    .start();
+            pool.run(ofSeconds(10)).network(Network.lan().withBandwidth(megabits * 125_000L));
+            Lease lease = pool.await(pool.cluster(members - 1).leases().hold("import"), ofMinutes(1));
+            List<MemberEvent> events = new ArrayList<>();
+            pool.clusters().forEach(each -> each.listen(events::add));
 
-        long millis = load(pool, values, confirmed).toMillis();
-        pool.run(ofSeconds(10));
+            millis.accept(load(pool, values, confirmed).toMillis());
+            pool.run(ofSeconds(10));
 
-        assertTrue(lease.isHeld());
-        assertEquals(List.of(), events);
+            assertTrue(lease.isHeld());
+            assertEquals(List.of(), events);
+        }
         long linkMillis = (long) values * VALUE_BYTES / (megabits * 125L);
-        assertTrue(millis < factor * linkMillis, millis + " ms, and one copy takes " + linkMillis);
+        assertTrue(millis.getAverage() < factor * linkMillis, millis + " ms, and one copy takes " + linkMillis);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {400, 408, 416, 424, 432, 440, 448, 456})
     void fastLinkGetsLargeBatchesAndTheEndOfALoadWithoutDelay(int values) {
-        SimulatedClusters pool = SimulatedClusters.of(3).together().start().run(ofSeconds(1));
+        SimulatedClusters pool =
+                SimulatedClusters.of(3).seed(seed()).together().start().run(ofSeconds(1));
         pool.network(Network.lan().withBandwidth(1_250_000_000));
         CompletableFuture<Void> load = map(pool.cluster(0)).putAll(values("k", values));
         int largestBatch = 0;
@@ -95,7 +113,8 @@ class BulkPaceTest {
 
     @Test
     void waitingWritersAreNotRefusedWhenTheLinkSlowsDown() {
-        SimulatedClusters pool = SimulatedClusters.of(3).together().start().run(ofSeconds(1));
+        SimulatedClusters pool =
+                SimulatedClusters.of(3).seed(seed()).together().start().run(ofSeconds(1));
         pool.network(Network.lan().withBandwidth(125_000_000));
         List<CompletableFuture<Void>> writes = new ArrayList<>();
         IntStream.range(0, 40).forEach(i -> writes.add(map(pool.cluster(0)).putAll(values(i + "/", 40))));
@@ -116,6 +135,7 @@ class BulkPaceTest {
     @ValueSource(booleans = {false, true})
     void rateCapsIfItIsSet(boolean confirmed) {
         SimulatedClusters pool = SimulatedClusters.of(3)
+                .seed(seed())
                 .state(StateConfig.DEFAULTS.withRate(8 << 20))
                 .together()
                 .start();

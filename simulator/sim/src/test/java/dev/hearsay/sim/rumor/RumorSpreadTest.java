@@ -12,7 +12,9 @@ import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Latency;
 import dev.hearsay.sim.Network;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -22,8 +24,11 @@ class RumorSpreadTest {
     private static final int MANY = 10_000;
     private static final Duration LINK = Duration.ofMillis(1);
 
+    /** Euler's constant: the last of n coupons takes ln n and this many draws for each, on average. */
+    private static final double EULER = 0.577;
+
     private static RumorSpread pushTo(int nodes) {
-        return RumorSpread.of(nodes).seed(7).fanout(2).withoutMail().network(Network.fixed(LINK));
+        return RumorSpread.of(nodes).fanout(2).withoutMail().network(Network.fixed(LINK));
     }
 
     private static String hashOfRun() {
@@ -35,22 +40,24 @@ class RumorSpreadTest {
         return pushTo(nodes).forwardDelay(Duration.ZERO);
     }
 
-    @Test
-    void nodes_in_an_array_do_exactly_what_nodes_as_objects_do() {
+    @Seeded
+    void nodes_in_an_array_do_exactly_what_nodes_as_objects_do(long seed) {
         Network rough = Network.lan().withLoss(0.1).withDuplication(0.2);
         Config wan = Config.wan().toBuilder().retransmitMult(1).build();
         List<RumorSpread> settings = List.of(
                 pushTo(2_000),
                 ticking(2_000),
                 RumorSpread.of(2_000),
-                RumorSpread.of(2_000).network(rough).seed(11).source(1_999),
+                RumorSpread.of(2_000).network(rough).source(1_999),
                 RumorSpread.of(2_000).config(wan).network(Network.wan()),
                 RumorSpread.of(500).config(wan).network(rough.withLatency(Latency.fixed(Duration.ZERO))),
                 RumorSpread.of(3).fanout(1),
                 RumorSpread.of(60).fanout(4).rumorBytes(400));
         for (RumorSpread each : settings) {
-            RumorResult packed = each.start().untilAllKnow().untilSilent().result();
-            RumorResult plain = each.form(PlainNodes::new)
+            RumorResult packed =
+                    each.seed(seed).start().untilAllKnow().untilSilent().result();
+            RumorResult plain = each.seed(seed)
+                    .form(PlainNodes::new)
                     .start()
                     .untilAllKnow()
                     .untilSilent()
@@ -70,52 +77,54 @@ class RumorSpreadTest {
      * Push reaches the last of n after log_{f+1} n + (ln n) / f rounds (Pittel 1987): 13.0 here. There all send at the same time, so a
      * newcomer waits for a whole round and those who know grow by f + 1 in each. Here everybody has a phase of its own: in a round they
      * grow by e^f, so the first term is (ln n) / f as well, and less than Pittel's, as ln(f + 1) < f. Together 9.2, give or take the
-     * chance of the first few and of the last: of n nodes, n e^-m are missed by m copies for each.
+     * chance of the first few and of the last: of n nodes, n e^-m are missed by m copies for each. That chance has a
+     * long tail, so about one run in a hundred takes more than Pittel's rounds.
      */
-    @Test
-    void with_the_gossip_tick_only_the_last_of_ten_thousand_hears_within_pittels_rounds() {
-        double pittel = RumorResult.pittelRounds(MANY, 2);
-        assertEquals(12.99, pittel, 0.01);
-        double fromTwoSides = StrictMath.log(MANY);
-        for (int seed = 1; seed <= 10; seed++) {
-            RumorResult result = ticking(MANY).seed(seed).run();
-            double rounds = (double) result.lastNanos() / Config.lan().gossipIntervalNanos();
-            String seen = "seed " + seed + ": " + rounds + " rounds, " + result;
-            assertEquals(0, result.residue(), seen);
-            assertTrue(rounds > fromTwoSides - 2 && rounds < pittel, seen);
-            assertTrue(copiesSuffice(result), seen);
-        }
+    @Seeded(10)
+    void with_the_gossip_tick_only_the_last_of_ten_thousand_hears_within_pittels_rounds_on_average(RandomSeeds seeds) {
+        assertEquals(12.99, RumorResult.pittelRounds(MANY, 2), 0.01);
+        List<RumorResult> results = reachAll(ticking(MANY), seeds);
+        double rounds = mean(results, RumorResult::lastNanos) / Config.lan().gossipIntervalNanos();
+        assertEquals(StrictMath.log(MANY) + EULER, rounds, 1.5);
     }
 
     /**
      * Forwarded at once, a node sends its rounds of 2 after 1, 4, 13, 40, 121 and 364 ms, and one each 200 ms besides. After the sixth of
      * all, n e^-14 = 0.008 nodes have not heard; the sixth of those that hear last comes after 364 ms and the time it takes to reach
-     * nearly everybody, about 40 ms.
+     * nearly everybody, about 40 ms. So about one run in a hundred is later, and three in ten almost never are.
      */
-    @Test
-    void forwarded_at_once_the_last_of_ten_thousand_hears_within_the_sixth_round_of_each() {
-        for (int seed = 1; seed <= 10; seed++) {
-            RumorResult result = pushTo(MANY).seed(seed).run();
-            String seen = "seed " + seed + ": " + result;
-            assertEquals(0, result.residue(), seen);
-            assertTrue(result.lastNanos() < 404_000_000, seen);
-            assertTrue(result.curve().nanosUntil(MANY / 2) < 40_000_000, seen);
-            assertTrue(copiesSuffice(result), seen);
+    @Seeded(10)
+    void forwarded_at_once_the_last_of_ten_thousand_nearly_always_hears_within_the_sixth_round(RandomSeeds seeds) {
+        List<RumorResult> results = reachAll(pushTo(MANY), seeds);
+        assertTrue(mean(results, result -> result.lastNanos() < 404_000_000 ? 0 : 1) < 0.25, results::toString);
+        for (RumorResult result : results) {
+            assertTrue(result.curve().nanosUntil(MANY / 2) < 40_000_000, result::toString);
         }
     }
 
-    /** Chances are e^-e^3 that all hear with so few copies, and e^-6 that so many do not suffice. */
-    private static boolean copiesSuffice(RumorResult result) {
-        double ln = StrictMath.log(result.nodes());
-        return result.sentPerNode() > ln - 3 && result.sentPerNode() < ln + 6;
+    /** Asserts that every run reaches all n nodes, with about ln n copies for each on average. */
+    private static List<RumorResult> reachAll(RumorSpread spread, RandomSeeds seeds) {
+        List<RumorResult> results = new ArrayList<>();
+        for (long seed : seeds) {
+            results.add(spread.seed(seed).run());
+            assertEquals(0, results.getLast().residue());
+        }
+        assertEquals(StrictMath.log(MANY) + EULER, mean(results, RumorResult::sentPerNode), 2.5);
+        return results;
+    }
+
+    private static double mean(List<RumorResult> results, ToDoubleFunction<RumorResult> figure) {
+        return results.stream().mapToDouble(figure).average().orElseThrow();
     }
 
     /** What does not arrive counts as sent: 18 of 20 copies for each still leave n e^-18 = 0.0002 nodes. */
-    @Test
-    void nobody_sends_above_the_transmit_limit_and_in_the_end_all_have_sent_just_that() {
+    @Seeded
+    void nobody_sends_above_the_transmit_limit_and_in_the_end_all_have_sent_just_that(long seed) {
         for (double loss : new double[] {0, 0.1}) {
-            RumorRun run =
-                    pushTo(MANY).network(Network.fixed(LINK).withLoss(loss)).start();
+            RumorRun run = pushTo(MANY)
+                    .seed(seed)
+                    .network(Network.fixed(LINK).withLoss(loss))
+                    .start();
             RumorResult known = run.untilAllKnow().result();
             assertEquals(0, known.residue());
             assertEquals(20, known.transmitLimit());
