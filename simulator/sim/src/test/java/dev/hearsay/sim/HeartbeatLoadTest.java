@@ -3,30 +3,33 @@ package dev.hearsay.sim;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Counters.Counter;
+import dev.hearsay.seeds.OneSeed;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** What heartbeats cost, and how often they come, as a cluster grows. */
 @Tag("slow")
-class HeartbeatLoadTest {
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class HeartbeatLoadTest implements OneSeed {
     private record Load(double bytes, double packets, double gap) {}
 
-    private static Load ten;
-    private static Load hundred;
+    private Load ten;
+    private Load hundred;
 
     @BeforeAll
-    static void measureSmallClusters() {
+    void measureSmallClusters() {
         ten = load(10, 20, 60);
         hundred = load(100, 20, 30);
     }
 
     /** Per member and second; and the mean time from heartbeat to heartbeat of one member at another, in seconds. */
-    private static Load load(int nodes, int settling, int seconds) {
+    private Load load(int nodes, int settling, int seconds) {
         Simulation sim = Simulation.of(nodes)
-                .seed(3)
+                .seed(seed() + 2)
                 .warm()
                 .unchecked()
                 .config(HeartbeatsTest.counting())

@@ -9,7 +9,6 @@ import dev.hearsay.seeds.Seeded;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** A node that others do not reach notices it, and nobody else does. */
 @Tag("slow")
@@ -64,10 +63,10 @@ class ReachTest {
         assertEquals(List.of(), heard.all(Event.ReachChanged.class));
     }
 
-    @Test
-    void a_healthy_cluster_of_any_size_has_nothing_to_say() {
+    @Seeded
+    void a_healthy_cluster_of_any_size_has_nothing_to_say(long seed) {
         for (int nodes : List.of(1, 2, 3, 30, 300)) {
-            Simulation sim = Simulation.of(nodes).seed(nodes).start();
+            Simulation sim = Simulation.of(nodes).seed(seed + nodes - 1).start();
             silent(sim, () -> sim.joinAll().run(Duration.ofMinutes(10)));
         }
     }

@@ -14,6 +14,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.node.arrival.Deployment.Outcome;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.seeds.RandomSeeds;
 import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whether a member can become ready without its cluster's data, and how long a first start takes. */
 @Tag("slow")
-class BootstrapTest {
+class BootstrapTest implements OneSeed {
     private static final String TWO = "n0,n1";
     private static final String THREE = "n0,n1,n2";
     private static final String PODS = "pods";
@@ -182,7 +183,7 @@ class BootstrapTest {
             ALWAYS   | 1 | n0,n1     | 0
             """)
     void firstInstallationTakesTheStatedTime(Bootstrap mode, int members, String seeds, int seconds) {
-        Deployment deployment = new Deployment(SimulatedClusters.of(3), mode);
+        Deployment deployment = new Deployment(SimulatedClusters.of(3).seed(seed()), mode);
         for (int i = 0; i < members; i++) {
             deployment.start(i, seeds);
         }
@@ -191,7 +192,7 @@ class BootstrapTest {
 
     @Test
     void orderedStartWaitsOnlyForTheFirstPod() {
-        Deployment deployment = new Deployment(SimulatedClusters.of(3), Bootstrap.MAJORITY);
+        Deployment deployment = new Deployment(SimulatedClusters.of(3).seed(seed()), Bootstrap.MAJORITY);
         assertEquals(3, deployment.start(0, PODS).timeUntilReady().toSeconds());
         assertTrue(deployment.start(1, PODS).timeUntilReady().toMillis() <= 200);
         assertTrue(deployment.start(2, PODS).timeUntilReady().toMillis() <= 200);
@@ -200,7 +201,7 @@ class BootstrapTest {
     @Test
     void waitingMemberAsksEachSecondWithoutUsingUpItsAttempts() {
         SimulatedClusters clusters =
-                SimulatedClusters.of(2).bootstrapWaits().start().crash(0);
+                SimulatedClusters.of(2).seed(seed()).bootstrapWaits().start().crash(0);
         AtomicInteger attempts = new AtomicInteger();
         Cluster member = clusters.cluster(1);
         member.seeds(new Seeds(List.of("n0"), ofSeconds(30), false, result -> attempts.incrementAndGet()));
@@ -214,7 +215,7 @@ class BootstrapTest {
     @CsvSource({"AUTO", "MAJORITY"})
     void deadRowsOfASourceHoldMajorityUntilTheyAreDeleted(Bootstrap mode) {
         SimulatedClusters clusters =
-                SimulatedClusters.of(3).bootstrapWaits().start().crash(1).powerOff(2);
+                SimulatedClusters.of(3).seed(seed()).bootstrapWaits().start().crash(1).powerOff(2);
         List<String> rows = new ArrayList<>(List.of("n0", "n1", "n2"));
         Cluster member = clusters.cluster(0);
         member.lifecycle().bootstrap(mode);

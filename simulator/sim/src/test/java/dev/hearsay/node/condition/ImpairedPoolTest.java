@@ -11,6 +11,7 @@ import dev.hearsay.api.Condition;
 import dev.hearsay.api.State;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** A pool without UDP, or without room, keeps services working and says what is wrong. */
 @Tag("slow")
-class ImpairedPoolTest {
+class ImpairedPoolTest implements OneSeed {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     @Seeded(5)
@@ -43,7 +44,7 @@ class ImpairedPoolTest {
 
     @Test
     void writesOfTheOnlyMemberWithoutUdpArrive() {
-        SimulatedClusters pool = SimulatedClusters.of(10).together().start();
+        SimulatedClusters pool = SimulatedClusters.of(10).seed(seed()).together().start();
         List<SimNode> all = pool.simulation().nodes();
         pool.simulation().cuts().packets(all.subList(0, 1), all);
         pool.simulation().cuts().packets(all, all.subList(0, 1));
@@ -55,6 +56,7 @@ class ImpairedPoolTest {
     @Test
     void fullStateWarnsCountsRefusalsAndKeepsRoomForServices() {
         SimulatedClusters pool = SimulatedClusters.of(3)
+                .seed(seed())
                 .seeds(0)
                 .state(StateConfig.DEFAULTS.with(limits -> limits.maxEntries = 500))
                 .start();
@@ -88,7 +90,7 @@ class ImpairedPoolTest {
 
     @Test
     void wrongClockIsAConditionUntilItIsCorrected() {
-        SimulatedClusters pool = SimulatedClusters.of(3).together().start();
+        SimulatedClusters pool = SimulatedClusters.of(3).seed(seed()).together().start();
         pool.setClock(0, Duration.ofHours(1)).run(MINUTE.multipliedBy(3));
         assertEquals(List.of("clock_off"), conditions(pool.cluster(0)));
         assertEquals(List.of(), conditions(pool.cluster(1)));

@@ -28,6 +28,7 @@ import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateOverrun;
+import dev.hearsay.seeds.OneSeed;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -43,7 +44,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** No case states the answers. The test sees whether the call has reached the witness, and whether a later retry succeeds. */
-class CausesTest {
+class CausesTest implements OneSeed {
     private static final int MAX_ENTRIES = 200;
     private static final RequestType<String, String> QUICK = TYPE.withTimeout(ofSeconds(1));
     private static final byte[] NOTHING = new byte[0];
@@ -186,8 +187,9 @@ class CausesTest {
     @ParameterizedTest
     @MethodSource("cases")
     void answersMatchWhatHappened(Case given) {
-        Scene scene =
-                new Scene(builder -> builder.state(StateConfig.DEFAULTS.with(config -> config.maxEntries = MAX_ENTRIES))
+        Scene scene = new Scene(
+                seed(),
+                builder -> builder.state(StateConfig.DEFAULTS.with(config -> config.maxEntries = MAX_ENTRIES))
                         .tolerate(thrown -> true));
         given.fault.begin.accept(scene);
 
@@ -206,7 +208,7 @@ class CausesTest {
 
     @Test
     void exceptionsOfCodecsStayUnwrapped() {
-        Scene scene = new Scene(builder -> builder);
+        Scene scene = new Scene(seed(), builder -> builder);
         IllegalArgumentException own = new IllegalArgumentException("the application's");
         Codec<String> broken = new Codec<>() {
             @Override

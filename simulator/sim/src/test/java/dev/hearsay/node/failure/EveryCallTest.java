@@ -21,6 +21,7 @@ import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.Registration;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.wire.GossipKey;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -47,14 +48,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Finds every public method of the API that returns a future, and makes it fail in the one way that they all share. */
-class EveryCallTest {
+class EveryCallTest implements OneSeed {
     /** Applications implement the first. Only the socket driver has the second. */
     private static final Set<Class<?>> ELSEWHERE = Set.of(RequestInterceptor.class, MemberlistCluster.class);
 
     /** These futures await an end, so a closed member completes them. */
     private static final Set<String> AWAIT_AN_END = Set.of("closed", "ended");
 
-    private final Scene scene = new Scene(builder -> builder);
+    private final Scene scene = new Scene(seed(), builder -> builder);
     private final List<Object> samples = new ArrayList<>();
     private Path backup;
 

@@ -43,9 +43,9 @@ final class Scene {
     final List<IncomingQuery> asked = new ArrayList<>();
     private final List<String> heard = new ArrayList<>();
 
-    Scene(UnaryOperator<SimulatedClustersBuilder> settings) {
+    Scene(long seed, UnaryOperator<SimulatedClustersBuilder> settings) {
         clusters = settings.apply(
-                        SimulatedClusters.of(3).seed(1).voters(0, 1, 2).together())
+                        SimulatedClusters.of(3).seed(seed).voters(0, 1, 2).together())
                 .start();
         caller = clusters.cluster(0);
         witness = clusters.cluster(1);

@@ -15,6 +15,7 @@ import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The one answer to "can this member take work?", and what follows it. */
-class PublishedServingTest {
+class PublishedServingTest implements OneSeed {
     private static final Duration NEWS = ofSeconds(1);
 
     enum Reason {
@@ -71,7 +72,7 @@ class PublishedServingTest {
     @ParameterizedTest
     @EnumSource
     void memberThatCannotTakeWorkSaysSo(Reason reason) {
-        try (var clusters = SimulatedClusters.of(3).together().start()) {
+        try (var clusters = SimulatedClusters.of(3).seed(seed()).together().start()) {
             assertTrue(seenBy(clusters, 0, 2).serving());
 
             reason.befall(clusters.cluster(2));

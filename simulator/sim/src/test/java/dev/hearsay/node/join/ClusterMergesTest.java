@@ -297,7 +297,7 @@ class ClusterMergesTest implements OneSeed {
     /** An answer is at most as long as its question, so the names decide whether a full ack, a bare one, or news would fit. */
     @Test
     void noAnswerToAStrangerCarriesNews() {
-        try (SimulatedClusters pool = SimulatedClusters.of(3).start()) {
+        try (SimulatedClusters pool = SimulatedClusters.of(3).seed(seed()).start()) {
             pool.clusters().subList(0, 2).forEach(member -> member.seeds(Seeds.of("n0", "n1")));
             pool.run(ofSeconds(10));
             SimNode stranger = pool.simulation().node(2);

@@ -41,7 +41,7 @@ class ContestedNameTest implements OneSeed {
     @Test
     void requestReachesTheHolderOfANameAfterASecondProcessHasConnected() {
         SimulatedClusters clusters =
-                SimulatedClusters.of(3).together().start().crash(2).run(ofSeconds(30));
+                SimulatedClusters.of(3).seed(seed()).together().start().crash(2).run(ofSeconds(30));
         clusters.cluster(0).onRequest(WHO, request -> "holder");
         Cluster duplicate = clusters.restartAs(2, 0);
         duplicate.onRequest(WHO, request -> "duplicate");

@@ -31,7 +31,7 @@ class JoinedTest implements OneSeed {
 
     @Test
     void aJoinThroughItselfOrAFailureInCompanyLeavesItReady() {
-        SimulatedClusters three = SimulatedClusters.of(3).start().crash(2);
+        SimulatedClusters three = SimulatedClusters.of(3).seed(seed()).start().crash(2);
         for (String seed : List.of("n0", "n1", "n2")) {
             three.await(three.cluster(0).join(seed), MINUTE);
             three.await(three.cluster(0).ready(), MINUTE);
@@ -42,7 +42,7 @@ class JoinedTest implements OneSeed {
     @ValueSource(booleans = {true, false})
     void aVoterIsNotReadyUntilItsJoinEnds(boolean succeeds) {
         SimulatedClusters voters =
-                SimulatedClusters.of(3).voters(0, 1, 2).start().pause(0);
+                SimulatedClusters.of(3).seed(seed()).voters(0, 1, 2).start().pause(0);
         CompletableFuture<JoinResult> join = voters.cluster(1).join("n0");
         CompletableFuture<Void> ready = voters.cluster(1).leases().ready();
         voters.await(voters.cluster(2).leases().ready(), MINUTE);

@@ -13,6 +13,7 @@ import dev.hearsay.api.Condition;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.seeds.RandomSeeds;
 import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -30,14 +31,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members meet through a table, in virtual time. {@code -Dhearsay.starts=1000} repeats the cold starts that often. */
-class SeedSourcesTest {
+class SeedSourcesTest implements OneSeed {
     private static final Duration OUTAGE = ofMinutes(10);
 
     private final List<String> rows = new ArrayList<>();
     private final int[] holders = new int[32];
     private boolean stopped;
     private int calls;
-    private SimulatedClusters pool = SimulatedClusters.of(3).start();
+    private SimulatedClusters pool = SimulatedClusters.of(3).seed(seed()).start();
 
     private final SeedSource table = new SeedSource() {
         @Override

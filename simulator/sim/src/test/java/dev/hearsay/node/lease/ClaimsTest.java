@@ -65,14 +65,14 @@ class ClaimsTest implements OneSeed {
 
     @Test
     void aMemberAloneClaimsAtOnce() {
-        pool = SimulatedClusters.of(1).start();
+        pool = SimulatedClusters.of(1).seed(seed()).start();
         assertEquals(
                 1, pool.await(at(0).tryClaim("a"), Duration.ZERO).orElseThrow().agreed());
     }
 
     @Test
     void aMemberThatIsJoiningAsksTheClusterFirst() {
-        pool = SimulatedClusters.of(2).start();
+        pool = SimulatedClusters.of(2).seed(seed()).start();
         assertTrue(tryClaim(0, "a").isPresent());
         var _ = pool.cluster(1).join("n0");
         assertEquals(Optional.empty(), tryClaim(1, "a"));
@@ -166,7 +166,7 @@ class ClaimsTest implements OneSeed {
 
     @Test
     void aNewMemberLearnsTheClaimsAndALeaveEndsThem() {
-        pool = SimulatedClusters.of(2).start();
+        pool = SimulatedClusters.of(2).seed(seed()).start();
         Claim claim = tryClaim(0, "a").orElseThrow();
         var _ = pool.cluster(1).join("n0");
         pool.await(() -> listed(1).equals(List.of("a@n0")), ofSeconds(1));
@@ -192,7 +192,7 @@ class ClaimsTest implements OneSeed {
 
     @Test
     void aLiveMemberThatCannotBeReachedIsNamed() {
-        pool = LinkAccess.withoutTunnels(SimulatedClusters.of(4), node -> node == 2)
+        pool = LinkAccess.withoutTunnels(SimulatedClusters.of(4).seed(seed()), node -> node == 2)
                 .together()
                 .start();
         pool.run(ofSeconds(5)).cutLink(1, 2);

@@ -211,7 +211,7 @@ class BrokenLinkTest implements OneSeed {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void memberThatAnnouncesNoTunnelsIsNeitherAnEndNorARelay(int member) {
-        pool = LinkAccess.withoutTunnels(SimulatedClusters.of(3), node -> node == member)
+        pool = LinkAccess.withoutTunnels(SimulatedClusters.of(3).seed(seed()), node -> node == member)
                 .together()
                 .start()
                 .cutLink(0, 1);
@@ -301,7 +301,7 @@ class BrokenLinkTest implements OneSeed {
     }
 
     private void startWithBoundNames(String members) {
-        pool = LinkAccess.bindNames(SimulatedClusters.of(3), node -> members.contains("" + node))
+        pool = LinkAccess.bindNames(SimulatedClusters.of(3).seed(seed()), node -> members.contains("" + node))
                 .together()
                 .start()
                 .run(ofSeconds(5));

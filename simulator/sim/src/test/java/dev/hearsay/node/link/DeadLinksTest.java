@@ -10,6 +10,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.LinkAccess;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A link lives by what it hears, and messages keep their order when it is replaced. */
 @SuppressWarnings("FutureReturnValueIgnored") // What the receiver handles is the result.
-class DeadLinksTest {
+class DeadLinksTest implements OneSeed {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
     private static final Duration HOUR = Duration.ofHours(1);
@@ -38,8 +39,8 @@ class DeadLinksTest {
 
     private SimulatedClusters pool = patient().start();
 
-    private static SimulatedClustersBuilder patient() {
-        return SimulatedClusters.of(2).together().messages(MessageConfig.DEFAULTS.withTimeout(HOUR));
+    private SimulatedClustersBuilder patient() {
+        return SimulatedClusters.of(2).seed(seed()).together().messages(MessageConfig.DEFAULTS.withTimeout(HOUR));
     }
 
     private CompletableFuture<byte[]> echo(int from, int bytes) {
@@ -90,6 +91,7 @@ class DeadLinksTest {
     @Test
     void transfersThatShareASlowUplinkDoNotSilenceEachOther() {
         pool = SimulatedClusters.of(5)
+                .seed(seed())
                 .together()
                 .messages(MessageConfig.DEFAULTS.withTimeout(HOUR))
                 .network(Network.lan().withBandwidth(200_000))

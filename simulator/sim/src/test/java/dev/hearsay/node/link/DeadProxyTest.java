@@ -3,6 +3,7 @@ package dev.hearsay.node.link;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.core.detector.TcpPeers;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Cut;
 import dev.hearsay.sim.Simulation;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
-class DeadProxyTest {
+class DeadProxyTest implements OneSeed {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     @Seeded(value = 10, full = 200)
@@ -50,7 +51,7 @@ class DeadProxyTest {
 
     @Test
     void withoutProxiesAKillIsNoticedWithinHalfASecondAlthoughUdpIsBlocked() {
-        Simulation sim = SimulatedClusters.of(20).together().start().simulation();
+        Simulation sim = SimulatedClusters.of(20).seed(seed()).together().start().simulation();
         sim.tcp().enable(false);
         sim.cuts().packets(sim.nodes(), sim.nodes());
         sim.run(MINUTE).crash(3).awaitAllSee(19, Duration.ofMillis(500));
@@ -58,7 +59,7 @@ class DeadProxyTest {
 
     @Test
     void aLargeClusterClosesIdleConnections() {
-        Simulation sim = Simulation.of(TcpPeers.KEPT + 30).warm().unchecked().start();
+        Simulation sim = Simulation.of(TcpPeers.KEPT + 30).seed(seed()).warm().unchecked().start();
         sim.tcp().enable(false);
         assertEquals(TcpPeers.KEPT, sim.run(MINUTE.multipliedBy(4)).tcp().connections(0));
     }

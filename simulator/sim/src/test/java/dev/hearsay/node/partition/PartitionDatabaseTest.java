@@ -12,6 +12,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.Condition;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The obvious program with a database: it loads in {@code onAcquire}, writes through, and reads from memory. */
-class PartitionDatabaseTest {
+class PartitionDatabaseTest implements OneSeed {
     private static final RequestType<String, String> READ = RequestType.of("read", Codec.TEXT, Codec.TEXT);
     private static final RequestType<String, String> WRITE = RequestType.of("write", Codec.TEXT, Codec.TEXT);
     private static final List<String> KEYS =
@@ -131,7 +132,7 @@ class PartitionDatabaseTest {
     @ParameterizedTest
     @CsvSource({"2, 0", "3, 0", "3, 8", "6, 0", "6, 15", "12, 0"})
     void isolatedHolderReadsWhatSuccessorsWroteThatHaveCrashedSince(int members, int laterSeconds) {
-        begin(SimulatedClusters.of(members).seed(members + laterSeconds), members);
+        begin(SimulatedClusters.of(members).seed(seed()), members);
         int holder = members - 1;
         String key = KEYS.stream().filter(maps.get(holder)::isMine).findFirst().orElseThrow();
         clusters.isolate(holder).run(ofSeconds(15));

@@ -7,6 +7,7 @@ import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.State;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.seeds.RandomSeeds;
 import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.Network;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A job starts, writes and leaves before its join has finished. n0 is a healthy seed, and n1 the job. */
-class EarlyLeaveTest {
+class EarlyLeaveTest implements OneSeed {
     private static final Duration SOON = Duration.ofSeconds(3);
     private static final Duration SILENT_SEED = Duration.ofSeconds(12);
 
@@ -44,7 +45,7 @@ class EarlyLeaveTest {
 
     @Test
     void jobWithoutWritesDoesNotWaitForASilentSeed() {
-        SimulatedClusters pool = SimulatedClusters.of(3).start().powerOff(2);
+        SimulatedClusters pool = SimulatedClusters.of(3).seed(seed()).start().powerOff(2);
         pool.cluster(1).seeds(Seeds.of("n2"));
 
         pool.await(pool.cluster(1).leave(), SOON);

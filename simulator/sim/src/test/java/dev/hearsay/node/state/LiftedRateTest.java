@@ -10,6 +10,7 @@ import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.State;
 import dev.hearsay.api.lease.Lease;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Bulk writes that only the link holds back. */
 @Tag("slow")
-class LiftedRateTest {
+class LiftedRateTest implements OneSeed {
     private static final int LOAD_BYTES = 24_000_000;
     private static final StateConfig LIFTED = StateConfig.DEFAULTS.withRate(1 << 30);
 
@@ -40,7 +41,7 @@ class LiftedRateTest {
     })
     void loadCostsNoLeaseAndRaisesNoSuspicion(int members, int megabits, int valueBytes, boolean tcp) {
         SimulatedClusters pool = SimulatedClusters.of(members)
-                .seed(megabits)
+                .seed(seed())
                 .voters(0, 1, 2)
                 .state(LIFTED)
                 .together()
@@ -70,7 +71,7 @@ class LiftedRateTest {
     @Test
     void loadTakesAConnectionForEachMegabyteAndHop() {
         SimulatedClusters pool =
-                SimulatedClusters.of(3).state(LIFTED).together().start();
+                SimulatedClusters.of(3).seed(seed()).state(LIFTED).together().start();
         pool.simulation().tcp().enable(false);
         long before = pool.run(ofSeconds(20)).simulation().tcp().dials();
         load(pool, 3, 375, 64_000);
@@ -83,7 +84,7 @@ class LiftedRateTest {
     @Test
     void smallestWritesDoNotOverflowTheirQueue() {
         SimulatedClusters pool =
-                SimulatedClusters.of(3).state(LIFTED).together().start();
+                SimulatedClusters.of(3).seed(seed()).state(LIFTED).together().start();
         load(pool.run(ofSeconds(20)), 3, 30_000, 0);
         assertEquals("0", pool.cluster(0).state().stats().get("hot_dropped"));
     }

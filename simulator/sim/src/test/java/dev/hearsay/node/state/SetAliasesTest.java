@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State.SharedSet;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.HashSet;
@@ -18,9 +19,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Two releases share a set. The later one writes one more field after each element. */
-class SetAliasesTest {
+class SetAliasesTest implements OneSeed {
     private final SimulatedClusters clusters =
-            SimulatedClusters.of(2).together().start();
+            SimulatedClusters.of(2).seed(seed()).together().start();
     private int decodings;
     private final SharedSet<String> earlier = set(0, "");
     private final SharedSet<String> later = set(1, ",weight=0");

@@ -13,6 +13,7 @@ import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.Topic;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
+import dev.hearsay.seeds.OneSeed;
 import dev.hearsay.seeds.Seeded;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.sim.cluster.SimulatedClustersBuilder;
@@ -34,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Topics in virtual time. */
 @SuppressWarnings("FutureReturnValueIgnored") // What the subscribers hear is the result.
-class TopicsTest {
+class TopicsTest implements OneSeed {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration LONG = Duration.ofMinutes(3);
     private static final MessageConfig TWO_MIB_RETAINED = MessageConfig.DEFAULTS.withMaxBufferedBytes(8 << 20);
@@ -65,13 +66,17 @@ class TopicsTest {
         }
     }
 
-    private SimulatedClusters pool = SimulatedClusters.of(1).start();
+    private SimulatedClusters pool = SimulatedClusters.of(1).seed(seed()).start();
     private final Map<Integer, Heard> heard = new TreeMap<>();
     private int published;
 
     /** All but node 0 subscribe. */
     private void start(SimulatedClustersBuilder builder) {
-        pool = builder.together().start();
+        start(builder, seed());
+    }
+
+    private void start(SimulatedClustersBuilder builder, long seed) {
+        pool = builder.seed(seed).together().start();
         IntStream.range(1, pool.size()).forEach(node -> subscribe(node, 0));
         pool.run(Duration.ofSeconds(3));
     }
@@ -191,7 +196,7 @@ class TopicsTest {
 
     @Seeded(5)
     void burstsSurviveChangesOfParents(long seed) {
-        start(SimulatedClusters.of(10).seed(seed).loss(0.05));
+        start(SimulatedClusters.of(10).loss(0.05), seed);
         Random random = new Random(seed);
         for (int round = 0; round < 6; round++) {
             int victim = 1 + random.nextInt(9);
@@ -244,7 +249,7 @@ class TopicsTest {
 
     @Seeded(5)
     void lossSplitsPausesAndRestartsLoseNothingOfLivingPublishers(long seed) {
-        start(SimulatedClusters.of(10).seed(seed).loss(0.05));
+        start(SimulatedClusters.of(10).loss(0.05), seed);
         Random random = new Random(seed);
         int[] subscribedAfter = new int[10];
         for (int round = 0; round < 6; round++) {
@@ -335,7 +340,7 @@ class TopicsTest {
 
     @Test
     void aSubscriptionCountsBeforeThePublisherKnowsOfIt() {
-        pool = SimulatedClusters.of(2).start();
+        pool = SimulatedClusters.of(2).seed(seed()).start();
         publishEach(5, 4);
         pool.run(SECOND);
         subscribe(1, 2);
@@ -427,7 +432,7 @@ class TopicsTest {
 
     @Test
     void theMostSubscriptionsWithTheLongestNamesBecomeKnown() {
-        pool = SimulatedClusters.of(2).together().start();
+        pool = SimulatedClusters.of(2).seed(seed()).together().start();
         Heard listener = new Heard();
         String name = "";
         for (int i = 0; i < Topic.MAX_SUBSCRIPTIONS; i++) {
