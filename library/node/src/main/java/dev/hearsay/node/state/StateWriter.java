@@ -195,7 +195,8 @@ public final class StateWriter {
 
     /** Clears a collection slice by slice, as {@link #putAll} fills one. */
     CompletableFuture<Void> clear(Supplier<Deletions> deletions) {
-        return post(promise -> enter(0, 0, new Call<>(needingData(deletions).get(), StateWriter::nothing, promise), false));
+        return post(
+                promise -> enter(0, 0, new Call<>(needingData(deletions).get(), StateWriter::nothing, promise), false));
     }
 
     /** Marks a write whose effect or result depends on the existing data. It fails as long as a read would throw. */

@@ -214,8 +214,12 @@ class BootstrapTest implements OneSeed {
     @ParameterizedTest
     @CsvSource({"AUTO", "MAJORITY"})
     void deadRowsOfASourceHoldMajorityUntilTheyAreDeleted(Bootstrap mode) {
-        SimulatedClusters clusters =
-                SimulatedClusters.of(3).seed(seed()).bootstrapWaits().start().crash(1).powerOff(2);
+        SimulatedClusters clusters = SimulatedClusters.of(3)
+                .seed(seed())
+                .bootstrapWaits()
+                .start()
+                .crash(1)
+                .powerOff(2);
         List<String> rows = new ArrayList<>(List.of("n0", "n1", "n2"));
         Cluster member = clusters.cluster(0);
         member.lifecycle().bootstrap(mode);

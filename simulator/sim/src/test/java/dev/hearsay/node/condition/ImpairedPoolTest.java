@@ -44,7 +44,8 @@ class ImpairedPoolTest implements OneSeed {
 
     @Test
     void writesOfTheOnlyMemberWithoutUdpArrive() {
-        SimulatedClusters pool = SimulatedClusters.of(10).seed(seed()).together().start();
+        SimulatedClusters pool =
+                SimulatedClusters.of(10).seed(seed()).together().start();
         List<SimNode> all = pool.simulation().nodes();
         pool.simulation().cuts().packets(all.subList(0, 1), all);
         pool.simulation().cuts().packets(all, all.subList(0, 1));

@@ -51,7 +51,8 @@ class DeadProxyTest implements OneSeed {
 
     @Test
     void withoutProxiesAKillIsNoticedWithinHalfASecondAlthoughUdpIsBlocked() {
-        Simulation sim = SimulatedClusters.of(20).seed(seed()).together().start().simulation();
+        Simulation sim =
+                SimulatedClusters.of(20).seed(seed()).together().start().simulation();
         sim.tcp().enable(false);
         sim.cuts().packets(sim.nodes(), sim.nodes());
         sim.run(MINUTE).crash(3).awaitAllSee(19, Duration.ofMillis(500));
@@ -59,7 +60,11 @@ class DeadProxyTest implements OneSeed {
 
     @Test
     void aLargeClusterClosesIdleConnections() {
-        Simulation sim = Simulation.of(TcpPeers.KEPT + 30).seed(seed()).warm().unchecked().start();
+        Simulation sim = Simulation.of(TcpPeers.KEPT + 30)
+                .seed(seed())
+                .warm()
+                .unchecked()
+                .start();
         sim.tcp().enable(false);
         assertEquals(TcpPeers.KEPT, sim.run(MINUTE.multipliedBy(4)).tcp().connections(0));
     }
