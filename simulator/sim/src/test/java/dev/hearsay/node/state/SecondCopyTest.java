@@ -306,7 +306,9 @@ class SecondCopyTest implements OneSeed {
 
     @Test
     void writeCompletesWithAConditionIfAllOthersAreFull() {
-        start(members(3).stateOf(node -> NO_GOSSIP.with(config -> config.maxEntries = node == 0 ? 1000 : 100 * node)));
+        // The writer's state is large enough to write each call as one slice.
+        int[] limits = {100_000, 100, 200};
+        start(members(3).stateOf(node -> NO_GOSSIP.with(config -> config.maxEntries = limits[node])));
         pool.await(map(at(0)).putAll(values(150, 1)), ofSeconds(1));
         assertEquals(150, map(at(2)).size());
         assertFalse(reportsRefusal());
