@@ -2,6 +2,7 @@ package dev.hearsay.net;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.TransportMode;
@@ -10,11 +11,17 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.Message;
+import dev.hearsay.wire.DropCounters;
+import dev.hearsay.wire.PacketCodec;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -61,6 +68,37 @@ class PacketsFirstTest {
 
             int further = read.get(30, SECONDS) - JOIN_WITH_PACKET;
             assertTrue(further <= 1, further + " joins came first");
+        }
+    }
+
+    @Test
+    void anAckDoesNotWaitForThePacketsBehindItsPing() throws Exception {
+        try (Nodes nodes = Nodes.onOneLoop();
+                DatagramSocket pinger = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            Cluster member = nodes.start(Nodes.builder("member").transport(TransportMode.UDP));
+            byte[] ping = new PacketCodec(new DropCounters()).encode(new Message.Ping(1, "member", "", null));
+            CompletableFuture<Void> queued = new CompletableFuture<>();
+            CompletableFuture<Void> acked = new CompletableFuture<>();
+            AtomicInteger read = new AtomicInteger();
+            ((NetCluster) member).watchPackets((sent, _, _) -> {
+                if (!sent) {
+                    burnTime();
+                    // The batch ends only after the first ack has arrived.
+                    (read.incrementAndGet() == 1 ? queued : acked).join();
+                }
+            });
+            try {
+                for (int i = 0; i < 2; i++) {
+                    pinger.send(new DatagramPacket(ping, ping.length, pinger.getLocalAddress(), Nodes.port(member)));
+                }
+                queued.complete(null);
+                pinger.setSoTimeout(10_000);
+
+                assertDoesNotThrow(() -> pinger.receive(new DatagramPacket(new byte[1500], 1500)));
+            } finally {
+                queued.complete(null);
+                acked.complete(null);
+            }
         }
     }
 
