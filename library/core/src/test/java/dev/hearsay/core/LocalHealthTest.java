@@ -72,6 +72,18 @@ class LocalHealthTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"0, false", "1, false", "20, true", "250, true"})
+    void a_node_is_behind_only_if_it_works_for_long_without_getting_to_its_timers(long millisPerInput, boolean behind) {
+        for (int input = 0; input < 64; input++) {
+            late(input * millisPerInput, 2000 + input * millisPerInput);
+        }
+        assertEquals(behind, health.isBehind());
+
+        late(20_000, 2000);
+        assertFalse(health.isBehind());
+    }
+
+    @ParameterizedTest
     @CsvSource({"0,0", "255,0", "256,1", "511,1", "512,2", "1023,2", "1024,3"})
     void the_score_follows_the_unsent_bytes_as_the_table_says(long kib, int floor) {
         assertEquals(floor, LocalHealth.floorOfUnsent(kib << 10));

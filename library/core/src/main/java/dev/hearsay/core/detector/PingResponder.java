@@ -8,10 +8,12 @@ import dev.hearsay.core.Message;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Timer;
+import dev.hearsay.core.dissemination.BusyMembers;
 import dev.hearsay.core.dissemination.Gossip;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.Membership;
 import dev.hearsay.core.membership.NodeContext;
+import dev.hearsay.core.membership.Peers.Ability;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,15 +89,22 @@ public final class PingResponder {
         if (verdict != null && answerWithVerdict(pinger, ack, verdict, out)) {
             return;
         }
-        int bytes = gossip.bytes(ack);
+        Message full = owesNotice(pinger) ? new Message.Compound(List.of(BusyMembers.NOTICE, ack)) : ack;
+        int bytes = gossip.bytes(full);
         if (bytes <= answers.left()) {
-            answer(pinger, ack, roomFor(ack, from, ping.source()), out);
+            answer(pinger, full, roomFor(full, from, ping.source()), out);
         } else if (answers.whole() && (ack.compact() || isMember(ping.source(), pinger))) {
-            answer(pinger, ack, bytes, out);
+            answer(pinger, full, bytes, out);
         } else {
             Message bare = new Message.Ack(ping.sequence(), null);
             answer(pinger, bare, roomFor(bare, from, ping.source()), out);
         }
+    }
+
+    /** The ack of a node that is behind may come too late. The notice beside it still shows that the node runs. */
+    private boolean owesNotice(Address pinger) {
+        Member member = node.health().isBehind() ? node.table().find(pinger) : null;
+        return member != null && node.peers().can(member, Ability.BUSY_NOTICES);
     }
 
     /** Leaves no room for news in the answer to a stranger, which may belong to another cluster and would merge with this one. */

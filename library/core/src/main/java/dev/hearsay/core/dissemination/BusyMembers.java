@@ -22,7 +22,7 @@ import java.util.Map;
  * <p>Serf's agents and members of 0.10.0 send no notice, so mail always gathers beside them. Single items never wait.
  */
 public final class BusyMembers {
-    /** Says that its sender has fallen behind in a flow of mail. */
+    /** Says that its sender has fallen behind. It answers mail in a flow, and also goes with acks and refutations. */
     public static final Message.Extension NOTICE = new Message.Extension(1, 7, Bytes.EMPTY);
 
     /** Events, queries and writes make a flow once they are half a second ahead of this rate. */

@@ -161,9 +161,15 @@ public final class Gossip {
      * reaches the members that this misses.
      */
     public void mail(Message message, Outbox out) {
+        mail(message, false, out);
+    }
+
+    /** The same, but a busy node puts its {@linkplain BusyMembers#NOTICE notice} in front. */
+    void mail(Message message, boolean busy, Outbox out) {
         for (Member member :
                 Sampling.pickLive(table, MAIL, random, m -> !m.name().equals(self))) {
-            sendTo(member, List.of(message), out);
+            boolean notifies = busy && peers.can(member, Peers.Ability.BUSY_NOTICES);
+            sendTo(member, notifies ? List.of(BusyMembers.NOTICE, message) : List.of(message), out);
         }
     }
 
@@ -238,8 +244,8 @@ public final class Gossip {
         if (dissemination.size() == 0) {
             return List.of(message);
         }
-        List<Message> parts = new ArrayList<>();
-        parts.add(message);
+        List<Message> parts =
+                new ArrayList<>(message instanceof Message.Compound several ? several.parts() : List.of(message));
         dissemination.take(budget(packetBytes) - sizes.of(message) - sizes.perPart(), false, parts);
         return parts;
     }

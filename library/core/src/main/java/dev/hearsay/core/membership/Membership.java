@@ -559,6 +559,10 @@ public final class Membership {
         // A hint that this node is slow itself (Lifeguard, section IV-A).
         node.health().add(1);
         rumors.spread(self.toAlive());
+        if (node.health().isBehind()) {
+            // Gossip leaves on a timer, which may wait for longer than the suspicion lasts.
+            rumors.mail(self.toAlive());
+        }
     }
 
     /** Stores a changed member, and tells the application. {@code by} names the accuser, if there is one. */
