@@ -633,15 +633,15 @@ public final class Link {
     /**
      * Compares member lists with a member that leaves the hello unanswered, because it admits only those that it lists.
      * After a restart it may not have heard of this node, which sees nothing wrong: its probes are answered. The
-     * periodic push/pull would take up to half a minute.
+     * periodic push/pull would take up to half a minute. The member may also just be late, so each wait is twice as long.
      */
-    private void introduce() {
+    private void introduce(long waitedNanos) {
         Member known = links.loop.member(member);
         if (known != null && !links.loop.stopped()) {
             if (absence(known) == null) {
                 links.loop.compareMembers(member);
             }
-            cancelIntroduction = links.loop.schedule(this::introduce, INTRODUCE_NANOS);
+            cancelIntroduction = links.loop.schedule(() -> introduce(2 * waitedNanos), 2 * waitedNanos);
         }
     }
 
@@ -748,7 +748,7 @@ public final class Link {
             } else if (phase == Phase.DIALING) {
                 phase = Phase.AWAITING_WELCOME;
                 control(ChunkTypes.HELLO, ChunkTypes.hello(links.self(), member));
-                cancelIntroduction = links.loop.schedule(Link.this::introduce, INTRODUCE_NANOS);
+                cancelIntroduction = links.loop.schedule(() -> introduce(INTRODUCE_NANOS), INTRODUCE_NANOS);
             } else if (phase == Phase.OPEN) {
                 resume();
             }
