@@ -34,9 +34,8 @@ import org.jspecify.annotations.Nullable;
  * <p>While this member refuses other members' values for want of room, a map's {@code get}, a set's {@code contains} and a
  * register's reads throw that exception instead of finding nothing.
  *
- * <p>A write or removal applies here at once. Only after a burst of writes that nobody waits for, and that could
- * overfill the state, are further ones held back in their order, for a pause of at most 10 s at a time.
- * A write completes when this member and one other have it, each in its state
+ * <p>A write or removal applies here at once, unless a burst of writes that nobody waits for could overfill the state.
+ * It then waits for its turn. It completes when this member and one other have it, each in its state
  * store if it has one. While this member holds a {@linkplain dev.hearsay.api.lease.Leases lease}, it also waits for half of
  * the voters. It completes with one copy only if there is no other member, all others are confirmed dead, the partner
  * of a pair has been declared failed, or all others refuse it for lack of room or disk. Per-member values and the

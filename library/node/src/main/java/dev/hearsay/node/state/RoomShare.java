@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * room is left.
  *
  * <p>Until its first tick, a loader takes all members for rivals. If it has heard no other load by then, it has none.
- * A paused write has taken effect. Only if a loader writes on without waiting for it are further writes {@linkplain
- * HeldWrites held}. Sizes are fractions of the limits. On the loop.
+ * A paused write has taken effect. A loader that does not wait for its writes gets further ones {@linkplain HeldWrites
+ * held}, so that it behaves like one that does. Sizes are fractions of the limits. On the loop.
  */
 final class RoomShare {
     /** Long enough for the first batch of a load to reach all members. A guess, like the other constants. */
@@ -30,14 +30,20 @@ final class RoomShare {
     /** Growth by more than this in one tick is a load. The room for writes in flight holds 25 s of a slower flow. */
     private static final double LOAD = 0.001;
 
-    /** Half of the room for writes in flight. The rest is a margin. */
-    private static final double SPARE = 0.05;
+    /** What the loaders share of the room for writes in flight. The rest is a margin. */
+    private static final double SPARE = 0.02;
 
-    /** How much of that room a loader that does not wait may use. */
-    private static final double MOST_SPARE = 0.06;
+    /** What they share of it if they do not wait for their writes. */
+    private static final double MOST_SPARE = 0.03;
+
+    /** What one slice of each loader may take of the margin. */
+    private static final double SLICES = 0.05;
 
     /** What a tick leaves of the own growth that counts as unseen. Otherwise a steady flow would pause in the end. */
     private static final double FADE = 0.9;
+
+    /** What sums of sizes may be off by. */
+    private static final double ROUNDING = 1e-9;
 
     private static final int QUIET_TICKS = 2;
 
@@ -65,7 +71,7 @@ final class RoomShare {
 
     private double theirs;
 
-    /** For how many ticks no load has arrived or waited to be sent, and for how many this member has not loaded. */
+    /** For how many ticks the others, and this member, have not loaded. */
     private int quietTicks;
 
     private int idleTicks;
@@ -82,6 +88,15 @@ final class RoomShare {
     /** The room that own writes have taken which still wait to be sent, saved or confirmed. */
     private final DoubleAdder unfinished = new DoubleAdder();
 
+    /** The part of that which paused writes have taken. */
+    private double pausedRoom;
+
+    /** A small part of the room, because a rival that begins now mistakes the unfinished writes' room for free. */
+    private double mostUnfinished;
+
+    /** Whether a loader has written on during the pause, until its share was used up. */
+    private boolean beyondShare;
+
     /** What ends each paused write, in their order. Each has taken room, so the limits bound them. */
     private final List<Runnable> paused = new ArrayList<>(0);
 
@@ -90,10 +105,7 @@ final class RoomShare {
         IDLE,
         LISTENING,
         ALONE,
-        CONTESTED,
-
-        /** It does not wait for its writes. It can outrun the news of a rival, so all members count until it ends. */
-        UNPACED
+        CONTESTED
     }
 
     /** @param compare begins a comparison with another member */
@@ -101,12 +113,20 @@ final class RoomShare {
         this.compare = compare;
         this.context = context;
         this.config = context.setup().state();
-        this.held = new HeldWrites(context);
+        this.held = new HeldWrites(context, this::isFarAhead);
     }
 
-    /** Returns whether the write will run after the pause, because this member has written beyond its share. */
+    /** Returns whether the write will run later, because this member is too far ahead of the others. */
     boolean defers(Runnable write, long contentBytes) {
         return held.defers(write, contentBytes);
+    }
+
+    private boolean isFarAhead() {
+        return beyondShare || (phase != Phase.IDLE && partners > 0 && unfinished.sum() > mostUnfinished);
+    }
+
+    private boolean hasData() {
+        return context.lifecycle().reads().isOpen();
     }
 
     /** Notes that an entry has entered the table. Facts have a reserve of their own. */
@@ -123,7 +143,7 @@ final class RoomShare {
             written += after.deleted() ? 0 : growth;
         } else if (phase != Phase.IDLE) {
             theirs += growth;
-            phase = theirs > LOAD && phase != Phase.UNPACED ? Phase.CONTESTED : phase;
+            phase = theirs > LOAD ? Phase.CONTESTED : phase;
             if (growth > 0 && heard.size() < MAX_RIVALS && heard.add(after.writer())) {
                 steadyTicks = 0;
             }
@@ -133,7 +153,7 @@ final class RoomShare {
     /** Returns whether a slice of a load is so large that the margin just holds one of each rival. Any thread. */
     boolean isFullSlice(int entries, long bytes) {
         double size = fraction(entries, bytes);
-        return size > LOAD && size * Math.min(context.members().all().size(), MAX_RIVALS) > SPARE;
+        return size > LOAD && size * Math.min(context.members().all().size(), MAX_RIVALS) > SLICES;
     }
 
     private double fraction(int entries, long bytes) {
@@ -164,22 +184,18 @@ final class RoomShare {
             context.loop().schedule(() -> onTick(core), TICK_NANOS);
         }
         StateVitals now = core.vitals();
-        double room = 1 - fraction(now.entries(), now.bytes());
-        if (room <= 0 || partners == 0) {
-            // Without room, the next write is refused anyway.
+        // The data that a starting member has yet to fetch may take all the room.
+        double room = hasData() ? 1 - fraction(now.entries(), now.bytes()) : LOAD;
+        if (room <= 0) {
+            // The next write is refused anyway.
             return false;
         }
-        // A rival that begins now would mistake what the unfinished writes have taken for free room.
-        boolean farAhead = unfinished.sum() - size > room / 8 + SPARE / 2;
-        if (farAhead || unsettled * rivals() > room + MOST_SPARE) {
-            phase = Phase.UNPACED;
-            quietTicks = 0;
-            compared = false;
-            held.hold();
-            return true;
-        }
+        beyondShare |= unsettled * rivals() > room + MOST_SPARE;
+        mostUnfinished = size + room / 16 + SPARE / 2;
         // The pause comes before the write that would exceed the share.
-        return (unsettled + size) * rivals() > room + SPARE;
+        boolean pauses = (unsettled + size) * rivals() > room + SPARE;
+        pausedRoom += pauses ? size : 0;
+        return pauses;
     }
 
     /** Runs the action when the writer may go on. */
@@ -193,29 +209,35 @@ final class RoomShare {
     }
 
     private int rivals() {
+        if (!hasData()) {
+            return MAX_RIVALS;
+        }
         return switch (phase) {
             case IDLE, ALONE -> 0;
-            case LISTENING, UNPACED -> partners;
+            case LISTENING -> partners;
             // The batches of further rivals may still wait behind those of the first.
             case CONTESTED -> steadyTicks < QUIET_TICKS ? partners : Math.min(partners, 2 * heard.size());
         };
     }
 
     private void onTick(SharedState core) {
-        quietTicks = theirs > LOAD || fraction(0, core.backlog()) > LOAD ? 0 : quietTicks + 1;
+        // While the network lags behind, time shows neither that others have seen the own writes nor that they have
+        // none.
+        boolean caughtUp = hasData() && unfinished.sum() < pausedRoom + ROUNDING && fraction(0, core.backlog()) <= LOAD;
+        quietTicks = theirs > LOAD || !caughtUp ? 0 : quietTicks + 1;
         idleTicks = own > LOAD ? 0 : idleTicks + 1;
         compared &= quietTicks > 0;
         steadyTicks++;
         partners = core.partners(MAX_RIVALS);
-        unsettled *= FADE;
+        unsettled *= caughtUp ? FADE : 1;
         own = 0;
         theirs = 0;
-        phase = phase == Phase.LISTENING ? Phase.ALONE : phase;
-        if (quietTicks == 1 && phase != Phase.ALONE && !paused.isEmpty()) {
+        phase = phase == Phase.LISTENING && caughtUp ? Phase.ALONE : phase;
+        if (quietTicks == 1 && phase == Phase.CONTESTED && !paused.isEmpty()) {
             // A crowded relay leaves batches to the comparisons, so quiet alone proves nothing.
             compare.run();
         }
-        boolean settled = phase == Phase.ALONE || partners == 0 || (quietTicks >= QUIET_TICKS && compared);
+        boolean settled = (rivals() == 0 && caughtUp) || (quietTicks >= QUIET_TICKS && compared);
         if (settled || idleTicks >= MAX_IDLE_TICKS) {
             unsettled = 0;
             if (idleTicks > 0 && paused.isEmpty()) {
@@ -226,7 +248,6 @@ final class RoomShare {
             idleTicks = 0;
             release();
         }
-        context.promises().limiter().onLoopRuns();
         if (phase != Phase.IDLE && !context.loop().stopped()) {
             context.loop().schedule(() -> onTick(core), TICK_NANOS);
         }
@@ -237,6 +258,7 @@ final class RoomShare {
         List<Runnable> ended = List.copyOf(paused);
         paused.clear();
         ended.forEach(Runnable::run);
-        held.release();
+        pausedRoom = 0;
+        beyondShare = false;
     }
 }

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Several members load until they are refused. All members then have all that was written. */
@@ -78,8 +79,9 @@ class SimultaneousLoadsTest implements OneSeed {
     void loadsThatFillTheStateSurviveARollingRestart(
             int members, int writers, Load load, int megabits, int millisApart, RandomSeeds seeds) {
         for (long seed : seeds) {
-            // A tenth of the limit has to hold two values for each rival.
-            int limit = members > 6 ? 2 * LIMIT : LIMIT;
+            // A tenth of the limit has to hold two values for each rival, and the backlog of writes that wait for no
+            // copy.
+            int limit = load == Load.IGNORED_LOCAL_PUTS ? 10 * LIMIT : members > 6 ? 2 * LIMIT : LIMIT;
             start(members, limit, megabits, seed);
             List<CompletableFuture<Void>> loads = new ArrayList<>();
             for (int node = 0; node < writers; node++) {
@@ -104,9 +106,24 @@ class SimultaneousLoadsTest implements OneSeed {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 20})
-    void ignoredPutsThatFitAreNotRefused(int members) {
+    void aLoneLoopThatFitsIsNeitherRefusedNorHeldForLong(int members) {
         start(members, LIMIT, 1000, seed());
-        pool.await(load(Load.IGNORED_PUTS, 0, LIMIT * 9 / 10), ofMinutes(1));
+        pool.await(load(Load.IGNORED_PUTS, 0, LIMIT * 9 / 10), ofSeconds(2));
+        pool.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PUT_ALL", "IGNORED_PUTS", "IGNORED_LOCAL_PUTS"})
+    void aLoadAtTheStartLeavesRoomForTheClustersData(Load load) {
+        start(3, LIMIT, 1000, seed());
+        pool.await(load(Load.PUT_ALL, 0, LIMIT * 9 / 10), ofMinutes(1));
+        pool.crash(2);
+        pool.run(ofSeconds(1)).restart(2);
+
+        pool.await(load(load, 2, LIMIT * 9 / 10).exceptionally(full -> null), ofMinutes(1));
+        pool.run(ofSeconds(5));
+
+        assertEquals(keys(0), keys(2));
         pool.close();
     }
 
