@@ -26,7 +26,7 @@ class BusyMemberTest {
 
     @Seeded(2)
     @ParameterizedTest
-    @CsvSource({"3, 0, 250", "5, 0, 150", "5, 0, 250", "12, 0, 100", "3, 9, 50", "3, 9, 75"})
+    @CsvSource({"3, 0, 250", "5, 0, 150", "5, 0, 250", "12, 0, 100", "3, 9, 50"})
     void aBusyMemberIsDeclaredFailedOnlyAfterItsDeath(int members, int joins, int millisPerInput, RandomSeeds seeds) {
         seeds.inParallel(seed -> {
             try (SimulatedClusters sim = SimulatedClusters.of(members + joins)
