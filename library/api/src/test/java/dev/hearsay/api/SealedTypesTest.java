@@ -51,6 +51,8 @@ class SealedTypesTest {
 
     record InMap(Map<String, List<Event>> events) {}
 
+    record InEntry(Map.Entry<String, Event> event) {}
+
     record InOptional(Optional<Event> event) {}
 
     record Box<T>(T content) {}
@@ -80,6 +82,7 @@ class SealedTypesTest {
                 InList.class,
                 InArray.class,
                 InMap.class,
+                InEntry.class,
                 InOptional.class,
                 InGeneric.class,
                 InRecursive.class,
@@ -144,8 +147,11 @@ class SealedTypesTest {
 
     record SealedByJava(ZoneId zone, InetAddress address, Sign sign) {}
 
+    record Entries(Map.Entry<String, Integer> first, List<Map.Entry<String, Bid>> rest) {}
+
     static Stream<Object> readable() {
         return Stream.of(
+                new Entries(Map.entry("a", 1), List.of(Map.entry("b", new Bid(2)))),
                 new Bid(5),
                 new Payments(List.of(new Card(1), new Cash(1)), Optional.of(new Cash(2))),
                 new TaggedFields(new Bid(5), List.of(new Refund(5))),

@@ -2,6 +2,7 @@ package dev.hearsay.api.internal;
 
 import static dev.hearsay.api.internal.MapperJson.call;
 import static dev.hearsay.api.internal.MapperJson.find;
+import static java.util.Objects.requireNonNullElse;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
@@ -97,11 +98,14 @@ final class JsonTypes {
         }
         Object reader = chosen != null ? chosen : call(context, "findNonContextualValueDeserializer", type);
         if (is(reader, "ContainerDeserializerBase")) {
+            // The type of a Map.Entry has no content type, but its deserializer has.
+            Object content = requireNonNullElse(find(type, "getContentType"), call(reader, "getContentType"));
             Object key = find(type, "getKeyType");
+            doubtful |= raw(type) == Map.Entry.class;
             doubtful |= key != null
                     ? !EXACT_KEYS.contains(raw(key)) && !raw(key).isEnum()
-                    : Set.class.isAssignableFrom(raw(type)) && raw(call(type, "getContentType")) == ZonedDateTime.class;
-            visit(call(type, "getContentType"), find(reader, "getContentDeserializer"), false, place);
+                    : Set.class.isAssignableFrom(raw(type)) && raw(content) == ZonedDateTime.class;
+            visit(content, find(reader, "getContentDeserializer"), false, place);
         } else if (is(reader, "ReferenceTypeDeserializer")) {
             visit(call(type, "getContentType"), null, false, place);
         } else if (is(reader, "AbstractDeserializer")) {
