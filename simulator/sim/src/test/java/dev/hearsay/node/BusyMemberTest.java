@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hearsay.api.Codec;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.seeds.RandomSeeds;
 import dev.hearsay.seeds.Seeded;
@@ -55,6 +56,28 @@ class BusyMemberTest {
                 sim.await(() -> sim.simulation().node(SLOW).members().live() == sim.size() - 1, VERDICT);
                 sim.powerOff(SLOW);
                 sim.await(() -> failed.contains(sim.name(SLOW)), VERDICT);
+            }
+        });
+    }
+
+    /** It never empties its socket, so it gives no verdict of its own. But the socket does not overflow yet. */
+    @Seeded(2)
+    void anOverloadedMemberTakesTheVerdictOfOthers(RandomSeeds seeds) {
+        int writesPerSecond = 20;
+        seeds.inParallel(seed -> {
+            try (SimulatedClusters sim =
+                    SimulatedClusters.of(5).seed(seed).together().start()) {
+                var map = sim.cluster(OBSERVER).state().map("m", Codec.TEXT);
+                sim.simulation().slow(SLOW, ofMillis(10));
+                for (int write = 0; write < 40 * writesPerSecond; write++) {
+                    if (write == 15 * writesPerSecond) {
+                        sim.powerOff(4);
+                    }
+                    var _ = map.put("k" + write % 200, "v" + write);
+                    sim.run(ofMillis(1000 / writesPerSecond));
+                }
+
+                assertEquals(4, sim.simulation().node(SLOW).members().live());
             }
         });
     }

@@ -74,10 +74,16 @@ final class Verdicts {
         return switch (known.claimed()) {
             // This node has heard no accusation, so the member may have had no chance to refute.
             case ALIVE -> true;
-            // This node may have missed the refutation during its own pause.
-            case SUSPECT -> node.health().hasJustResumed(now) && !doubts.wasRefused(known.name());
+            case SUSPECT -> mayHaveMissedRefutation(known, now) && !doubts.wasRefused(known.name());
             case DEAD, LEFT -> false;
         };
+    }
+
+    /** It may have come during a pause. A node that is only behind would have read it before the verdict. */
+    private boolean mayHaveMissedRefutation(Member known, long now) {
+        Suspicion suspicion = doubts.suspicion(known.name());
+        return node.health().hasJustResumed(now)
+                && (suspicion == null || node.health().hasStoodStillAround(suspicion.since()));
     }
 
     /** Repeats of a held verdict cause no further probe. */
