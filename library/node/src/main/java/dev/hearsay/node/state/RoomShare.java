@@ -50,6 +50,9 @@ final class RoomShare {
     /** Ends a pause after 10 s, even if another load goes on. */
     private static final int MAX_IDLE_TICKS = 40;
 
+    /** How long a starting member's load waits for it to find its cluster: a second, once. */
+    private static final int MAX_LONELY_TICKS = 4;
+
     private static final int MAX_RIVALS = 32;
 
     private final FeatureContext context;
@@ -75,6 +78,9 @@ final class RoomShare {
     private int quietTicks;
 
     private int idleTicks;
+
+    /** The ticks of all loads in which the member had no partner. */
+    private int lonelyTicks;
 
     /** The ticks since a new rival was heard. */
     private int steadyTicks;
@@ -125,8 +131,9 @@ final class RoomShare {
         return beyondShare || (phase != Phase.IDLE && partners > 0 && unfinished.sum() > mostUnfinished);
     }
 
-    private boolean hasData() {
-        return context.lifecycle().reads().isOpen();
+    /** Returns whether the member is about to fetch the cluster's data. One that is offline may never do so. */
+    private boolean awaitsData() {
+        return !context.lifecycle().reads().isOpen() && (partners > 0 || lonelyTicks < MAX_LONELY_TICKS);
     }
 
     /** Notes that an entry has entered the table. Facts have a reserve of their own. */
@@ -185,7 +192,7 @@ final class RoomShare {
         }
         StateVitals now = core.vitals();
         // The data that a starting member has yet to fetch may take all the room.
-        double room = hasData() ? 1 - fraction(now.entries(), now.bytes()) : LOAD;
+        double room = awaitsData() ? LOAD : 1 - fraction(now.entries(), now.bytes());
         if (room <= 0) {
             // The next write is refused anyway.
             return false;
@@ -209,7 +216,7 @@ final class RoomShare {
     }
 
     private int rivals() {
-        if (!hasData()) {
+        if (awaitsData()) {
             return MAX_RIVALS;
         }
         return switch (phase) {
@@ -221,14 +228,15 @@ final class RoomShare {
     }
 
     private void onTick(SharedState core) {
-        // While the network lags behind, time shows neither that others have seen the own writes nor that they have
-        // none.
-        boolean caughtUp = hasData() && unfinished.sum() < pausedRoom + ROUNDING && fraction(0, core.backlog()) <= LOAD;
+        partners = core.partners(MAX_RIVALS);
+        lonelyTicks += partners == 0 ? 1 : 0;
+        // While the network lags, time shows neither that others have seen the own writes nor that they have none.
+        boolean isSent = unfinished.sum() < pausedRoom + ROUNDING && fraction(0, core.backlog()) <= LOAD;
+        boolean caughtUp = !awaitsData() && (isSent || partners == 0);
         quietTicks = theirs > LOAD || !caughtUp ? 0 : quietTicks + 1;
         idleTicks = own > LOAD ? 0 : idleTicks + 1;
         compared &= quietTicks > 0;
         steadyTicks++;
-        partners = core.partners(MAX_RIVALS);
         unsettled *= caughtUp ? FADE : 1;
         own = 0;
         theirs = 0;

@@ -128,6 +128,17 @@ class SimultaneousLoadsTest implements OneSeed {
     }
 
     @Test
+    void aMemberThatStartsOfflineLoadsAfterOnePause() {
+        start(3, LIMIT, 1000, seed());
+        pool.crash(2);
+        pool.isolate(2);
+        pool.restart(2);
+
+        pool.await(load(Load.IGNORED_LOCAL_PUTS, 2, LIMIT * 9 / 10), ofSeconds(2));
+        pool.close();
+    }
+
+    @Test
     void heldWritesKeepTheirOrderHoldNoServiceUpAndPrecedeAShutdown() {
         start(3, LIMIT, 1000, seed());
         Map<String, byte[]> values = values(1, LIMIT * 6 / 10);
