@@ -189,7 +189,10 @@ public final class Gossip {
 
     /** Returns to how many members this node's own mail goes. */
     int ownReceivers() {
-        return dissemination.mailReachesAll() ? table.live() - 1 : MAIL;
+        // A node that has left is not among the live members.
+        Member own = table.find(self);
+        int others = table.live() - (own != null && own.claimed().live() ? 1 : 0);
+        return dissemination.mailReachesAll() ? others : MAIL;
     }
 
     /** Sends each live member its packet, unless that is empty. */
